@@ -1,6 +1,7 @@
 package dev.attune.health.bake;
 
 import dev.attune.health.bake.BakedChange.Kind;
+import dev.attune.health.work.ErrorHistory;
 import dev.attune.health.work.PackedTable;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
@@ -38,18 +39,27 @@ public final class Bake {
     private final @Nullable ReferenceSummary stored;
     private Reference reference;
     private @Nullable Finding finding;
-    // The repairs whose outcome an earlier leader has seen.
-    private List<Long> inheritedRepairs = List.of();
+    private UndoRule undoRule = UndoRule.ONLY_SURE;
+    // The harm that a write was meant to have. It outlasts that write's time, so that a later write is not blamed for it.
+    private @Nullable Harm intendedEffect;
+    private boolean mayBeIntended;
+    private boolean hasRecovered;
+    private boolean hadRepair;
+    // The undos whose outcome an earlier leader has seen.
+    private List<Long> inheritedUndos = List.of();
     // The writes that become the suspects if taking the finding's tuning steps back does not help.
     private List<Long> writesBehindSteps = List.of();
-    // Earlier steps are no evidence: they came before the first write, a repair or a recovery.
+    // Earlier steps are no evidence: they came before the first write, an undo or a recovery.
     private long fromStep = NEVER;
-    private long repairStep = NEVER;
-    private boolean repairHasHelped;
-    private boolean repairWasOfCanary;
+    private long undoStep = NEVER;
+    private boolean undoHasHelped;
+    private boolean undoWasOfCanary;
     // The reference already shows the effect of earlier writes.
     private long comparableFromStep = Long.MIN_VALUE;
     private long checkedStep;
+
+    /** @param isExcused whether an excuse covers all of the harm */
+    private record Sighting(Harm harm, long onsetStep, boolean isExcused) {}
 
     /** What the environment does about harm. */
     public enum Reaction {
@@ -93,12 +103,12 @@ public final class Bake {
     /**
      * Continues the bake time of an earlier leader. The caller adds its writes again.
      *
-     * @param pastRepairs what {@link #listPastRepairs} returned there
+     * @param pastUndos what {@link #listPastUndos} returned there
      */
-    public static Bake resume(TrafficLog log, ReferenceSummary stored, List<Long> pastRepairs) {
+    public static Bake resume(TrafficLog log, ReferenceSummary stored, List<Long> pastUndos) {
         Bake bake = new Bake(log, log.step(), stored);
         bake.reference = stored.toReference(bake.reference.stepSeconds());
-        bake.inheritedRepairs = List.copyOf(pastRepairs);
+        bake.inheritedUndos = List.copyOf(pastUndos);
         return bake;
     }
 
@@ -121,19 +131,47 @@ public final class Bake {
 
     /** Notes a write that some instances may use already. Its rollout judges it, but it is a suspect if another change is followed by harm. */
     public void begin(TrafficLog log, long write, long step, boolean isOnCanary) {
-        refreshReference(log, step);
-        put(write, new BakedChange(isOnCanary ? Kind.ON_CANARY : Kind.IN_PROGRESS, step, NEVER, true));
+        begin(log, write, step, isOnCanary, Excuse.NONE);
+    }
+
+    /** Works like {@link #begin(TrafficLog, long, long, boolean)}, for a write that may have an excuse. */
+    public void begin(TrafficLog log, long write, long step, boolean isOnCanary, Excuse claimed) {
+        Excuse excuse = admit(log, write, step, claimed);
+        put(write, new BakedChange(isOnCanary ? Kind.ON_CANARY : Kind.IN_PROGRESS, step, NEVER, true, excuse));
     }
 
     /** Starts the time of a write. */
     public void takeEffect(TrafficLog log, long write, long step, int steps, boolean isUndo) {
-        refreshReference(log, step);
-        boolean isPast = inheritedRepairs.contains(write);
-        boolean repairs = isPast || (isUndo && (finding != null || !changes.isEmpty()));
-        put(write, new BakedChange(repairs ? Kind.REPAIR : Kind.RELEASED, step, step + steps, false));
+        takeEffect(log, write, step, steps, isUndo, Excuse.NONE);
+    }
+
+    /** Starts the time of a write that may have an excuse. During an incident, any write is a repair. */
+    public void takeEffect(TrafficLog log, long write, long step, int steps, boolean isUndo, Excuse claimed) {
+        Excuse excuse = admit(log, write, step, claimed);
+        boolean isPast = inheritedUndos.contains(write);
+        boolean undoes = isPast || (isUndo && (finding != null || !changes.isEmpty()));
+        put(write, new BakedChange(undoes ? Kind.UNDO : Kind.RELEASED, step, step + steps, false, excuse));
         verdicts.put(write, new BakeVerdict(BakeVerdict.Result.BAKING, ""));
-        if (repairs && !isPast) noteRepair(step);
+        if (undoes && !isPast) noteUndo(step);
         else fromStep = Math.min(fromStep, step + 1);
+    }
+
+    /** Returns the excuse of a write. Only the first look at the traffic counts, because the write itself can start an incident. */
+    private Excuse admit(TrafficLog log, long write, long step, Excuse claimed) {
+        BakedChange known = changes.get(write);
+        boolean isRepair = claimed.isRepair() || (known == null ? hasIncident(log, step) : known.excuse().isRepair());
+        // The reference of a repair shows the incident, which would hide the harm of the next write.
+        if (hadRepair && !isRepair && known == null && finding == null) replaceReference(log, step);
+        refreshReference(log, step);
+        hadRepair |= isRepair;
+        return isRepair ? claimed.inIncident() : claimed;
+    }
+
+    private boolean hasIncident(TrafficLog log, long step) {
+        boolean hadCanary = undoWasOfCanary || changes.values().stream().anyMatch(BakedChange::isOpen);
+        return IncidentRule.findBefore(log, step)
+                .filter(each -> !each.isOnOneInstance() || !hadCanary)
+                .isPresent();
     }
 
     /** A long rollout, or one write after another, must not keep a reference for ever, or one without history. */
@@ -141,22 +179,28 @@ public final class Bake {
         boolean isPoor = reference.isTooShort() || !reference.knowsLatest();
         if (finding != null || step - reference.step() <= (isPoor ? 0 : TrafficLog.HOUR_STEPS)) return;
         if (reference.isTooShort()) comparableFromStep = step;
+        replaceReference(log, step);
+    }
+
+    private void replaceReference(TrafficLog log, long step) {
         reference = readReference(log, step);
+        intendedEffect = null;
+        hadRepair = false;
     }
 
     /** Notes the step of a tuning policy. It gets no verdict, but it can be a suspect. */
     public void noteTuningStep(long number, long step) {
-        put(number, new BakedChange(Kind.TUNING_STEP, step, step + CONTINUED_STEPS, true));
+        put(number, new BakedChange(Kind.TUNING_STEP, step, step + CONTINUED_STEPS, true, Excuse.NONE));
         fromStep = Math.min(fromStep, step + 1);
     }
 
     /** Notes that a write in progress was rolled back. It gets a verdict only if the application does not recover. */
     public void rollBack(long write, long step, int steps) {
         BakedChange before = changes.get(write);
-        put(write, new BakedChange(Kind.REPAIR, step, step + steps, true));
-        if (inheritedRepairs.contains(write)) return;
-        noteRepair(step);
-        repairWasOfCanary = before != null && before.kind() == Kind.ON_CANARY;
+        put(write, new BakedChange(Kind.UNDO, step, step + steps, true, Excuse.NONE));
+        if (inheritedUndos.contains(write)) return;
+        noteUndo(step);
+        undoWasOfCanary = before != null && before.kind() == Kind.ON_CANARY;
     }
 
     /** Forgets a write that no instance has used. */
@@ -176,7 +220,7 @@ public final class Bake {
     /** Notes that the finding's tuning steps were taken back. If the harm lasts, the writes before it become the suspects. */
     public void takeStepsBack(long step) {
         changes.values().removeIf(each -> each.kind() == Kind.TUNING_STEP);
-        noteRepair(step);
+        noteUndo(step);
     }
 
     /** Makes the writes before the harm its suspects, in place of tuning steps. Returns false if there are none. */
@@ -190,13 +234,13 @@ public final class Bake {
         finding = new Finding(harm, writesBehindSteps, foundStep, false);
         writesBehindSteps.forEach(each -> markWorse(each, harm.describe()));
         writesBehindSteps = List.of();
-        repairStep = NEVER;
+        undoStep = NEVER;
     }
 
-    private void noteRepair(long step) {
-        repairStep = step;
-        repairHasHelped = false;
-        repairWasOfCanary = false;
+    private void noteUndo(long step) {
+        undoStep = step;
+        undoHasHelped = false;
+        undoWasOfCanary = false;
         fromStep = step + 1;
         if (finding != null) finding = new Finding(finding.harm, finding.suspects, finding.step, false);
     }
@@ -222,8 +266,10 @@ public final class Bake {
         long now = log.step();
         checkedStep = now;
         List<Period> steps = log.readSince(fromStep);
+        changes.replaceAll((number, each) -> isWorsening(each, log) ? each.markWorsened() : each);
         if (finding != null) follow(finding, log, steps, deaths, reaction);
-        else if (isBaking(now)) findHarm(log, steps, deaths).ifPresent(found -> report(found, now, steps, reaction));
+        else if (isBaking(now))
+            findHarm(log, steps, deaths, reaction).ifPresent(found -> report(found, now, steps, reaction));
         if (finding != null) log.ignoreSince(reference.step());
 
         changes.replaceAll((number, each) -> each.judged() || now <= each.endStep() ? each : judge(number, each, log));
@@ -231,8 +277,14 @@ public final class Bake {
         changes.values().removeIf(each -> now - HarmRule.LASTING_STEPS > each.endStep());
         if (!isBaking(now) && finding == null) {
             fromStep = NEVER;
-            repairStep = NEVER;
+            undoStep = NEVER;
         }
+    }
+
+    private static boolean isWorsening(BakedChange change, TrafficLog log) {
+        return change.isBlameless()
+                && log.step() >= change.step() + IncidentRule.REACTION_STEPS
+                && IncidentRule.hasCollapsedWith(log, change.step());
     }
 
     /** A tuning step counts only beside a write in progress, which would otherwise be rolled back for the step's harm. */
@@ -244,12 +296,43 @@ public final class Bake {
                         && (hasOpenWrite || each.kind() != Kind.TUNING_STEP));
     }
 
-    private Optional<HarmRule.Found> findHarm(TrafficLog log, List<Period> steps, Deaths deaths) {
-        if (deaths.harm != null) return Optional.of(new HarmRule.Found(deaths.harm, 0));
+    /** Returns the harm to report. What an excuse covers must not hide what it does not cover, so the rule then looks again. */
+    private Optional<Sighting> findHarm(TrafficLog log, List<Period> steps, Deaths deaths, Reaction reaction) {
+        long last = log.step() - 1;
+        if (deaths.harm != null) return Optional.of(new Sighting(deaths.harm, last, false));
         HarmRule rule = new HarmRule(reference, steps);
-        if (repairStep == NEVER) return rule.find(log.errors());
-        if (!isRepairOverdue(log.step()))
-            return rule.find(log.errors()).filter(each -> hasCauseBesideRepair(each.harm(), steps));
+        HarmRule.Found any = apply(rule, log, steps).orElse(null);
+        if (any == null) return Optional.empty();
+        long onset = last - any.stepsSinceOnset();
+        Excuse excuse = findExcuse(any.harm(), onset, reaction);
+        if (excuse == Excuse.NONE) return Optional.of(new Sighting(any.harm(), onset, false));
+        HarmRule.Found rest = rule.beyond(excuse).find(log.errors()).orElse(null);
+        if (rest != null && (excuse.isIntended() || rest.harm().isUndoable()))
+            return Optional.of(new Sighting(rest.harm(), last - rest.stepsSinceOnset(), false));
+        log.acceptPresent();
+        if (!excuse.isIntended()) return Optional.of(new Sighting(any.harm(), onset, excuse.mayCover(any.harm())));
+        intendedEffect = any.harm();
+        return Optional.empty();
+    }
+
+    private Excuse findExcuse(Harm harm, long onset, Reaction reaction) {
+        if (!harm.instances().isEmpty()) return Excuse.NONE;
+        if (intendedEffect != null && !harm.exceeds(intendedEffect)) return Excuse.INTENDED;
+        List<Excuse> excuses = Suspects.select(changes, onset, true, clearsEarlier(harm, reaction), false).writes().stream()
+                .map(each -> Objects.requireNonNull(changes.get(each)).excuse())
+                .toList();
+        if (excuses.stream().anyMatch(Excuse::isIntended)) return Excuse.INTENDED;
+        return excuses.contains(Excuse.SWITCH_OFF) ? Excuse.SWITCH_OFF : Excuse.NONE;
+    }
+
+    private static boolean clearsEarlier(Harm harm, Reaction reaction) {
+        return reaction == Reaction.PROTECT && harm.isUndoable();
+    }
+
+    private Optional<HarmRule.Found> apply(HarmRule rule, TrafficLog log, List<Period> steps) {
+        if (undoStep == NEVER) return rule.find(log.errors());
+        if (!isUndoOverdue(log.step()))
+            return rule.find(log.errors()).filter(each -> hasCauseBesideUndo(each.harm(), steps));
         return rule.findOnInstances()
                 .filter(each -> isLimited(each.harm(), steps))
                 .or(() -> rule.find(log.errors()));
@@ -263,31 +346,32 @@ public final class Bake {
                         !harm.instances().contains(each) && all.get(each).done() > 0);
     }
 
-    private boolean isRepairOverdue(long now) {
-        return repairStep != NEVER && now > repairStep + HarmRule.LASTING_STEPS;
+    private boolean isUndoOverdue(long now) {
+        return undoStep != NEVER && now > undoStep + HarmRule.LASTING_STEPS;
     }
 
-    private boolean hasWriteSinceRepair() {
-        return changes.values().stream().anyMatch(each -> each.isWrite() && each.step() >= repairStep);
+    private boolean hasWriteSinceUndo() {
+        return changes.values().stream().anyMatch(each -> each.isWrite() && each.step() >= undoStep);
     }
 
     /** The rollback of a canary was never meant to repair what a released write does to all instances. */
-    private boolean hasCauseBesideRepair(Harm harm, List<Period> steps) {
-        return hasWriteSinceRepair()
-                || (repairWasOfCanary
+    private boolean hasCauseBesideUndo(Harm harm, List<Period> steps) {
+        return hasWriteSinceUndo()
+                || (undoWasOfCanary
                         && changes.values().stream().anyMatch(each -> each.kind() == Kind.RELEASED && !each.judged())
                         && RecoveryRule.isWidespread(harm, steps));
     }
 
-    private void report(HarmRule.Found found, long now, List<Period> steps, Reaction reaction) {
+    private void report(Sighting found, long now, List<Period> steps, Reaction reaction) {
         Harm harm = found.harm();
         // An application can recover while one of its many instances does not.
-        boolean isOld = !repairHasHelped || !harm.instances().isEmpty();
-        boolean followsUndo = repairStep != NEVER && isOld && !hasCauseBesideRepair(harm, steps);
+        boolean isOld = !undoHasHelped || !harm.instances().isEmpty();
+        boolean followsUndo = undoStep != NEVER && isOld && !hasCauseBesideUndo(harm, steps);
         Suspects recent = Suspects.select(
                 changes,
-                now - 1 - found.stepsSinceOnset(),
-                reaction == Reaction.PROTECT && harm.sure(),
+                found.onsetStep,
+                harm.symptom() == Symptom.DIES,
+                clearsEarlier(harm, reaction),
                 RecoveryRule.isWidespread(harm, steps));
         SortedSet<Long> suspects = new TreeSet<>(finding == null ? List.of() : finding.suspects);
         // The report of deaths names the write itself.
@@ -301,9 +385,12 @@ public final class Bake {
             suspects.addAll(recent.writes());
         if (suspects.isEmpty() && !followsUndo) return;
         finding = new Finding(harm, List.copyOf(suspects), finding == null ? now : finding.step, followsUndo);
+        undoRule = UndoRule.of(harm, found.onsetStep, found.isExcused, reference, steps);
+        mayBeIntended = Excuse.INTENDED.mayCover(harm)
+                && new HarmRule(reference, steps).beyond(Excuse.INTENDED).find(new ErrorHistory()).isEmpty();
         suspects.forEach(each -> markWorse(each, harm.describe()));
-        if (followsUndo) markRepairsFailed(harm);
-        else repairStep = NEVER;
+        if (followsUndo) markUndosFailed(harm);
+        else undoStep = NEVER;
     }
 
     private void follow(Finding open, TrafficLog log, List<Period> steps, Deaths deaths, Reaction reaction) {
@@ -316,19 +403,20 @@ public final class Bake {
                         && (steps.size() >= TrafficLog.MINUTE_STEPS || !log.isReporting())
                 : RecoveryRule.hasRecovered(open.harm, sinceHarm, log);
         recovered = recovered && !RecoveryRule.showsSymptom(reference, steps);
-        if (recovered || isExpired(open.harm, now - open.step)) {
+        if (recovered || isExpired(open.harm, now - open.step) || isNowIntended(log, steps, deaths, reaction)) {
+            hasRecovered = recovered;
             finding = null;
             writesBehindSteps = List.of();
             fromStep = Math.max(fromStep, now - TrafficLog.MINUTE_STEPS);
             // The next write that causes these errors must be noticed too.
             if (recovered) log.errors().forgetSince(reference.step());
-            repairHasHelped = true;
+            undoHasHelped = true;
             return;
         }
         // Somebody who repeats a redirect after its undo wants it, so the undo has not failed.
-        boolean isRepeated = open.harm.mayBeIntended() && hasWriteSinceRepair();
-        if (isRepairOverdue(now) && !open.outlastsUndo && !isRepeated) {
-            Harm harm = findHarm(log, steps, deaths).map(HarmRule.Found::harm).orElse(null);
+        boolean isRepeated = open.harm.mayBeIntended() && hasWriteSinceUndo();
+        if (isUndoOverdue(now) && !open.outlastsUndo && !isRepeated) {
+            Harm harm = findHarm(log, steps, deaths, reaction).map(Sighting::harm).orElse(null);
             // Without new evidence, the application may only be too quiet to show its recovery.
             if (harm == null && (open.harm.symptom() != Symptom.DIES || deaths.hasInstances)) return;
             if (harm != null && reaction != Reaction.REPORT && !writesBehindSteps.isEmpty()) {
@@ -336,17 +424,38 @@ public final class Bake {
                 return;
             }
             finding = new Finding(harm == null ? open.harm : harm, open.suspects, open.step, true);
-            markRepairsFailed(finding.harm);
-        } else if (isBaking(now) && (repairStep == NEVER || hasWriteSinceRepair())) {
-            findHarm(log, steps, deaths)
-                    .filter(each -> each.harm().exceeds(open.harm))
+            markUndosFailed(finding.harm);
+        } else if (isBaking(now) && (undoStep == NEVER || hasWriteSinceUndo())) {
+            findHarm(log, steps, deaths, reaction)
+                    .filter(each -> replaces(each, open))
                     .ifPresent(each -> report(each, now, steps, reaction));
         }
     }
 
-    private void markRepairsFailed(Harm harm) {
+    /** Returns whether somebody has declared the harm of the open finding as intended. */
+    private boolean isNowIntended(TrafficLog log, List<Period> steps, Deaths deaths, Reaction reaction) {
+        if (changes.values().stream().noneMatch(each -> each.excuse().isIntended())) return false;
+        Harm before = intendedEffect;
+        intendedEffect = null;
+        if (findHarm(log, steps, deaths, reaction).isEmpty() && intendedEffect != null) return true;
+        intendedEffect = before;
+        return false;
+    }
+
+    private boolean replaces(Sighting found, Finding open) {
+        boolean hasNewSuspect = changes.entrySet().stream()
+                .anyMatch(each -> each.getValue().worsened()
+                        && each.getValue().step() <= found.onsetStep
+                        && found.onsetStep < each.getValue().endStep()
+                        && !open.suspects.contains(each.getKey()));
+        return hasNewSuspect
+                || found.harm.exceeds(open.harm)
+                || (undoRule.isExcused() && !found.isExcused && found.harm.isUndoable());
+    }
+
+    private void markUndosFailed(Harm harm) {
         for (long number : List.copyOf(changes.keySet()))
-            if (Objects.requireNonNull(changes.get(number)).kind() == Kind.REPAIR)
+            if (Objects.requireNonNull(changes.get(number)).kind() == Kind.UNDO)
                 markWorse(number, "not recovered: " + harm.describe());
     }
 
@@ -365,7 +474,19 @@ public final class Bake {
         if (reference.isTooShort() || write.step() < comparableFromStep)
             return BakeVerdict.notJudged("too little history before the write, as after a change of leader");
         long first = Math.max(write.step() + 1, fromStep == NEVER ? 0 : fromStep);
-        return new QuietResult(reference, log.readSince(first), log).decide();
+        List<Period> steps = log.readSince(first);
+        if (write.excuse().isRepair() && !write.excuse().isIntended())
+            return IncidentRule.find(log).isPresent()
+                    ? BakeVerdict.notJudged("the application was already failing, and still is")
+                    : new QuietResult(reference, Period.takeNewest(steps, HarmRule.LASTING_STEPS), log)
+                            .decide()
+                            .withRemark("the application was failing before the write");
+        BakeVerdict quiet = new QuietResult(reference, steps, log).decide();
+        if (intendedEffect == null) return quiet;
+        String effect = "as intended, " + intendedEffect.describe();
+        return quiet.result() == BakeVerdict.Result.NO_HARM_SEEN
+                ? quiet.withRemark(effect)
+                : BakeVerdict.notJudged(effect);
     }
 
     /** Returns what the writes are compared with, for the next leader. */
@@ -374,11 +495,11 @@ public final class Bake {
     }
 
     /** Returns the undos and rollbacks that were followed by a recovery or by the harm of a later write, for the next leader. */
-    public List<Long> listPastRepairs() {
-        long pendingStep = repairHasHelped ? NEVER : repairStep;
+    public List<Long> listPastUndos() {
+        long pendingStep = undoHasHelped ? NEVER : undoStep;
         return changes.entrySet().stream()
                 .filter(each ->
-                        each.getValue().kind() == Kind.REPAIR && each.getValue().step() < pendingStep)
+                        each.getValue().kind() == Kind.UNDO && each.getValue().step() < pendingStep)
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -396,6 +517,31 @@ public final class Bake {
     /** Returns the harm that has not ended. */
     public Optional<Finding> finding() {
         return Optional.ofNullable(finding);
+    }
+
+    /** Returns the write that the automatic undo should take back for the finding, or why there is none. */
+    public UndoChoice chooseUndo() {
+        return finding == null || finding.outlastsUndo
+                ? UndoChoice.refuse("no write is a suspect")
+                : undoRule.choose(finding.harm, finding.suspects, changes);
+    }
+
+    /** Returns whether {@link Excuse#INTENDED} would have covered the finding. */
+    public boolean mayBeIntended() {
+        return mayBeIntended;
+    }
+
+    /** Returns the recent writes that were made during an incident. */
+    public List<Long> listRepairs() {
+        return changes.entrySet().stream()
+                .filter(each -> each.getValue().excuse().isRepair())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns whether the last finding ended with a recovery. Otherwise it has expired, or was declared as intended. */
+    public boolean hasRecovered() {
+        return hasRecovered;
     }
 
     /** Returns whether other instances than those before a write in this step serve most requests, as after a deployment. */

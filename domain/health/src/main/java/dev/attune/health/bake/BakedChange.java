@@ -6,8 +6,9 @@ package dev.attune.health.bake;
  * @param step when it took effect, or began
  * @param endStep the end of its time; {@link Long#MAX_VALUE} while it is in progress
  * @param judged whether it needs no further verdict, unless it becomes a suspect
+ * @param worsened whether it is a repair with which the application got clearly worse
  */
-record BakedChange(Kind kind, long step, long endStep, boolean judged) {
+record BakedChange(Kind kind, long step, long endStep, boolean judged, Excuse excuse, boolean worsened) {
     enum Kind {
         /** Only one instance has it. */
         ON_CANARY,
@@ -15,20 +16,33 @@ record BakedChange(Kind kind, long step, long endStep, boolean judged) {
         IN_PROGRESS,
         RELEASED,
         /** It undoes something in this bake time. */
-        REPAIR,
+        UNDO,
         TUNING_STEP
+    }
+
+    BakedChange(Kind kind, long step, long endStep, boolean judged, Excuse excuse) {
+        this(kind, step, endStep, judged, excuse, false);
     }
 
     boolean isOpen() {
         return kind == Kind.ON_CANARY || kind == Kind.IN_PROGRESS;
     }
 
-    /** Returns whether a person or a pipeline made it, and it is no repair. */
+    /** Returns whether a person or a pipeline made it, and it is no undo. */
     boolean isWrite() {
         return isOpen() || kind == Kind.RELEASED;
     }
 
+    /** Returns whether the harm after it is that of the incident before it. */
+    boolean isBlameless() {
+        return excuse.isRepair() && !worsened;
+    }
+
     BakedChange markJudged() {
-        return new BakedChange(kind, step, endStep, true);
+        return new BakedChange(kind, step, endStep, true, excuse, worsened);
+    }
+
+    BakedChange markWorsened() {
+        return new BakedChange(kind, step, endStep, judged, excuse, true);
     }
 }

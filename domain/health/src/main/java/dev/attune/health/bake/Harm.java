@@ -12,7 +12,7 @@ import java.util.Locale;
  * @param instances the instances that it is limited to; empty for the whole application
  * @param before a share of the responses, a mean duration in seconds, or else a count that was expected
  * @param count the requests, lines or instances that the figures come from
- * @param sure whether it is clear enough for an automatic undo
+ * @param sure whether it affects most of the application, and is clear after one minute
  * @param kind the work that is harmed
  */
 public record Harm(
@@ -42,9 +42,19 @@ public record Harm(
         return new Harm(Symptom.DIES, "", List.of(), instances, died, instances, sure);
     }
 
-    /** Returns whether this harm should replace an open finding: it is sure, and the other is not or is of a lesser kind. */
+    /** Returns whether this harm should replace an open finding: it is clearer, or it is sure and the other is of a lesser kind. */
     boolean exceeds(Harm open) {
-        return sure && (!open.sure || symptom.compareTo(open.symptom) < 0);
+        if (!sure) return isUndoable() && !open.isUndoable();
+        return !open.sure || symptom.compareTo(open.symptom) < 0;
+    }
+
+    /** Returns whether it is of a kind for an automatic undo. 4xx responses and redirects must be sure, because clients cause waves of them. */
+    boolean isUndoable() {
+        return switch (symptom) {
+            case FAILS, ABANDONED, SILENT, SLOWS -> instances.isEmpty();
+            case DIES, UNREADY, REJECTS, REDIRECTS -> sure;
+            case NEW_ERROR -> false;
+        };
     }
 
     /** Returns whether more requests are affected than one canary among several instances gets. */

@@ -34,6 +34,7 @@ public final class HarmRule {
     static final double UNREADY_SHARE = 0.5;
 
     private static final int SURE_STEPS = 6;
+    private static final int LAST_MOMENTS_STEPS = 2;
     private static final int ROUTE_REQUESTS_MIN = 10;
     private static final int LATEST_REQUESTS_MIN = 5;
     private static final int PLAIN_EVENTS_MIN = 3;
@@ -60,6 +61,9 @@ public final class HarmRule {
 
     private final Reference reference;
     private final List<Period> steps;
+    private final Excuse excuse;
+    private final boolean countsUnavailable;
+    private final boolean isBrief;
 
     /** What must happen besides the rise of a share. */
     private enum Also {
@@ -78,8 +82,43 @@ public final class HarmRule {
 
     /** @param steps the steps since the first write, oldest first */
     public HarmRule(Reference reference, List<Period> steps) {
+        this(reference, steps, Excuse.NONE, false);
+    }
+
+    private HarmRule(Reference reference, List<Period> steps, Excuse excuse, boolean isBrief) {
         this.reference = reference;
         this.steps = steps;
+        this.excuse = excuse;
+        this.isBrief = isBrief;
+        // The durations of errors are unknown, but a 503 that is a timeout shows as work in progress.
+        this.countsUnavailable = excuse == Excuse.SWITCH_OFF
+                ? reference.readProgress(Period.sumNewest(steps, SURE_STEPS)) == WorkProgress.STUCK
+                : !excuse.isIntended();
+    }
+
+    /** Returns the rule for harm that need not have lasted. It ignores the 4xx responses and redirects of single routes. */
+    static HarmRule ofLastMoments(Reference reference, List<Period> steps) {
+        return new HarmRule(reference, steps, Excuse.NONE, true);
+    }
+
+    /** Returns the rule for the harm that an excuse does not cover. */
+    HarmRule beyond(Excuse other) {
+        return new HarmRule(reference, steps, other, isBrief);
+    }
+
+    private boolean ignores(Symptom symptom, String operation) {
+        return excuse.covers(symptom)
+                || (isBrief
+                        && !operation.equals(Period.ALL)
+                        && (symptom == Symptom.REJECTS || symptom == Symptom.REDIRECTS));
+    }
+
+    private double count(Symptom symptom, Work work) {
+        return symptom == Symptom.FAILS && !countsUnavailable ? work.failed() : symptom.count(work);
+    }
+
+    private double measureShare(Symptom symptom, Work work) {
+        return count(symptom, work) / work.all();
     }
 
     /** Returns the clearest harm to the application. */
@@ -129,7 +168,9 @@ public final class HarmRule {
     }
 
     private Optional<Window> findWindow(int stepsMin, double eventsMin, ToDoubleFunction<Period> events) {
-        return Window.find(steps, reference.stepsPerReport(), stepsMin, eventsMin, events);
+        int perReport = reference.stepsPerReport();
+        int length = isBrief ? Math.max(LAST_MOMENTS_STEPS, perReport) : Math.max(stepsMin, 2 * perReport);
+        return Window.find(steps, perReport, length, eventsMin, events);
     }
 
     private Optional<Found> findOnOperations(Function<String, Optional<Found>> rule) {
@@ -141,6 +182,7 @@ public final class HarmRule {
 
     private Optional<Found> findUnready() {
         if (steps.isEmpty()
+                || ignores(Symptom.UNREADY, Period.ALL)
                 || Period.sumNewest(steps, reference.stepsPerReport() + 1)
                         .listUnready()
                         .isEmpty()) return Optional.empty();
@@ -181,7 +223,7 @@ public final class HarmRule {
         for (int i = steps.size() - 1; i >= 0 && newest.all() == 0; i--)
             newest = steps.get(i).get(operation);
         for (Threshold each : thresholds) {
-            if (each.symptom.count(newest) == 0) continue;
+            if (count(each.symptom, newest) == 0 || ignores(each.symptom, operation)) continue;
             Optional<Found> found = findWindow(
                             each.sure ? SURE_STEPS : LASTING_STEPS, requestsMin, step -> step.get(operation)
                                     .all())
@@ -195,11 +237,11 @@ public final class HarmRule {
         Symptom symptom = threshold.symptom;
         Work latest = reference.latest().get(operation);
         if (latest.all() < LATEST_REQUESTS_MIN) latest = reference.latest().total();
-        double before = symptom.measureShare(reference.usual().get(operation));
+        double before = measureShare(symptom, reference.usual().get(operation));
         // The write may be an attempt to end an incident.
-        double worst = latest.all() < LATEST_REQUESTS_MIN ? before : Math.max(before, symptom.measureShare(latest));
+        double worst = latest.all() < LATEST_REQUESTS_MIN ? before : Math.max(before, measureShare(symptom, latest));
         if (threshold.sure && (worst > before + INCIDENT_RISE || !reference.knowsLatest())) return Optional.empty();
-        Predicate<Work> isHarm = work -> symptom.measureShare(work) >= worst + threshold.rise;
+        Predicate<Work> isHarm = work -> measureShare(symptom, work) >= worst + threshold.rise;
         if (!window.holds(operation, isHarm)) return Optional.empty();
 
         Period now = window.sum();
@@ -211,11 +253,11 @@ public final class HarmRule {
                         operation,
                         List.of(),
                         before,
-                        symptom.measureShare(work),
+                        measureShare(symptom, work),
                         Math.round(work.all()),
                         threshold.sure),
                 window.countStepsSinceOnset(step ->
-                        symptom.count(step.get(operation)) >= PLAIN_EVENTS_MIN && isHarm.test(step.get(operation)))));
+                        count(symptom, step.get(operation)) >= PLAIN_EVENTS_MIN && isHarm.test(step.get(operation)))));
     }
 
     private boolean meetsCondition(Threshold threshold, String operation, Period now) {
@@ -260,15 +302,22 @@ public final class HarmRule {
                                         operation,
                                         window,
                                         perStep * window.steps().size()))
-                                .filter(any -> reference.steady())
+                                .filter(any -> reference.steady() && !isMeantToBeIdle(window.sum()))
                         : findFiltered(operation, window, perStep));
+    }
+
+    /** A load balancer sends nothing to instances that are unready on purpose. */
+    private boolean isMeantToBeIdle(Period now) {
+        return excuse.isIntended()
+                && (now.measureUnready() >= UNREADY_SHARE || reference.readProgress(now) == WorkProgress.IDLE);
     }
 
     private Optional<Found> findFiltered(String operation, Window window, double perStep) {
         Period usual = reference.usual();
         for (Symptom symptom : List.of(Symptom.FAILS, Symptom.REJECTS, Symptom.REDIRECTS)) {
-            double before = symptom.count(usual.get(Period.UNMATCHED)) / usual.steps();
-            ToDoubleFunction<Period> excess = part -> symptom.count(part.get(Period.UNMATCHED)) - before * part.steps();
+            if (ignores(symptom, operation)) continue;
+            double before = count(symptom, usual.get(Period.UNMATCHED)) / usual.steps();
+            ToDoubleFunction<Period> excess = part -> count(symptom, part.get(Period.UNMATCHED)) - before * part.steps();
             // Far more of them are a scanner's.
             if (window.holds(part -> excess.applyAsDouble(part) > perStep * part.steps() / 2
                     && excess.applyAsDouble(part) < perStep * part.steps() * 2)) {
@@ -313,6 +362,7 @@ public final class HarmRule {
     /** A long poll can hide the slowness of other operations in the total, so each is compared alone too. */
     private Optional<Found> findSlowness(String operation) {
         if (reference.isTooShort()
+                || ignores(Symptom.SLOWS, operation)
                 || reference.usual().get(operation).timed() < ROUTE_REQUESTS_MIN
                 || isSlow(operation, reference.latest())) return Optional.empty();
         return findWindow(LASTING_STEPS, REQUESTS_MIN, each -> measure(operation, each)

@@ -14,10 +14,11 @@ record Suspects(List<Long> writes, List<Long> tuningSteps, boolean onlyStepsAreP
     private static final int PROMPT_STEPS = 3;
 
     /**
+     * @param countsRepairs whether a write is a suspect even if the application was failing before it
      * @param clearsEarlier whether a write after which the harm began within 30 seconds clears those that had run for two minutes by then
      * @param isWidespread whether several instances are harmed, which a write on one canary does not explain
      */
-    static Suspects select(Map<Long, BakedChange> changes, long onset, boolean clearsEarlier, boolean isWidespread) {
+    static Suspects select(Map<Long, BakedChange> changes, long onset, boolean countsRepairs, boolean clearsEarlier, boolean isWidespread) {
         Map<Long, BakedChange> before = new LinkedHashMap<>(changes);
         before.values().removeIf(each -> each.step() > onset || onset >= each.endStep());
         List<Long> tuningSteps = before.entrySet().stream()
@@ -26,7 +27,7 @@ record Suspects(List<Long> writes, List<Long> tuningSteps, boolean onlyStepsAreP
                 .map(Map.Entry::getKey)
                 .toList();
 
-        before.values().removeIf(each -> !each.isWrite());
+        before.values().removeIf(each -> !each.isWrite() || (each.isBlameless() && !countsRepairs));
         if (clearsEarlier && hasPrompt(before, onset)) {
             long latest =
                     before.values().stream().mapToLong(BakedChange::step).max().orElseThrow();

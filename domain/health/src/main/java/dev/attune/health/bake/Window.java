@@ -19,6 +19,7 @@ record Window(List<List<Period>> parts) {
     /**
      * Returns the shortest window that ends now, lasts long enough and has enough events. It is empty if there is none, or if a part has no event.
      *
+     * @param stepsMin at least {@code stepsPerReport}
      * @param events counts the events of one step
      */
     static Optional<Window> find(
@@ -26,7 +27,7 @@ record Window(List<List<Period>> parts) {
         double count = 0;
         for (int length = 1; length <= steps.size(); length++) {
             count += events.applyAsDouble(steps.get(steps.size() - length));
-            if (length < Math.max(stepsMin, 2 * stepsPerReport) || count < eventsMin) continue;
+            if (length < stepsMin || count < eventsMin) continue;
             return Optional.of(split(
                             steps.subList(steps.size() - length, steps.size()),
                             Math.min(PARTS, length / stepsPerReport)))

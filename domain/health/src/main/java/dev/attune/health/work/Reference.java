@@ -68,6 +68,11 @@ public record Reference(
         return WorkProgress.of(now, usual, stepSeconds);
     }
 
+    /** Returns a reference that knows only this usual period, and neither an incident nor new errors. */
+    public Reference withUsual(Period other) {
+        return new Reference(step, other, other, stepSeconds, stepsPerReport, false, steady);
+    }
+
     /** Returns the reference for a part of the application. */
     public Reference limitTo(UnaryOperator<Period> part) {
         return new Reference(

@@ -37,6 +37,7 @@ public final class TrafficLog {
     private static final int LATEST_STEPS = 3;
     private static final int BLOCK_STEPS = 12;
     private static final int BLOCKS = 5;
+    private static final int SAMPLE_GAP_STEPS = BLOCKS * BLOCK_STEPS;
     private static final int OUTAGE_FAILURES_MIN = 5;
     private static final double OUTAGE_RISE = 0.5;
     private static final int AFTERMATH_STEPS = 2;
@@ -56,6 +57,8 @@ public final class TrafficLog {
     private final List<Period> steps = new ArrayList<>();
     // The time before the last SINGLE_STEPS, the newest last.
     private final List<Block> blocks = new ArrayList<>();
+    // Every fifth of the older blocks, for an hour.
+    private final List<Block> samples = new ArrayList<>();
     private final Deque<Point> points = new ArrayDeque<>();
     private final Map<String, Long> lastReports = new TreeMap<>();
     private final NavigableSet<Long> outageSteps = new TreeSet<>();
@@ -77,6 +80,7 @@ public final class TrafficLog {
     private long lastEmptyMinuteStep;
     private long recordedUntilStep;
     private long ignoredUntilStep;
+    private long nextSampleStep = Long.MIN_VALUE;
     private boolean hasLog;
     private double gapSteps;
     private double gaps;
@@ -206,6 +210,7 @@ public final class TrafficLog {
         lacksRoutes = true;
         steps.replaceAll(Period::withoutOperations);
         blocks.replaceAll(each -> new Block(each.lastStep, each.period.withoutOperations()));
+        samples.replaceAll(each -> new Block(each.lastStep, each.period.withoutOperations()));
         measure();
     }
 
@@ -267,7 +272,12 @@ public final class TrafficLog {
                 blocks.isEmpty() || blocks.get(blocks.size() - 1).period.steps() == BLOCK_STEPS;
         Period before = isFull ? Period.NONE : blocks.remove(blocks.size() - 1).period;
         blocks.add(new Block(number, sum(List.of(before, usual))));
-        if (blocks.size() > BLOCKS) blocks.remove(0);
+        if (blocks.size() <= BLOCKS) return;
+        Block oldest = blocks.remove(0);
+        samples.removeIf(each -> each.lastStep < step - HOUR_STEPS);
+        if (oldest.lastStep < nextSampleStep) return;
+        samples.add(oldest);
+        nextSampleStep = oldest.lastStep + SAMPLE_GAP_STEPS;
     }
 
     /** An outage of other work costs the requests no reference. */
@@ -391,6 +401,19 @@ public final class TrafficLog {
         ignoredUntilStep = step - 1;
     }
 
+    /** Returns periods of two minutes from the last hour, oldest first: all of the last ten minutes, and every fifth before them. */
+    public List<Period> listHour() {
+        return Stream.concat(samples.stream().filter(each -> each.lastStep >= step - HOUR_STEPS), blocks.stream())
+                .map(Block::period)
+                .toList();
+    }
+
+    /** Keeps the time until now out of the last hour once it is ten minutes old, because the application was changed on purpose. */
+    public void acceptPresent() {
+        samples.clear();
+        nextSampleStep = step + BLOCK_STEPS;
+    }
+
     /** Returns the totals of the last 16 minutes, oldest first. */
     public List<Point> listPoints() {
         return List.copyOf(points);
@@ -406,7 +429,9 @@ public final class TrafficLog {
         Set<String> names = Collections.newSetFromMap(new IdentityHashMap<>());
         closedBytes = (long) POINT_BYTES * points.size()
                 + kinds.values().stream().mapToLong(KindLog::bytes).sum();
-        for (Period each : Stream.concat(steps.stream(), blocks.stream().map(Block::period))
+        for (Period each : Stream.concat(
+                        steps.stream(),
+                        Stream.concat(samples.stream(), blocks.stream()).map(Block::period))
                 .toList()) {
             closedBytes += each.bytes();
             names.addAll(each.operations().names());

@@ -8,8 +8,10 @@ import dev.attune.config.settings.BakeSettings;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
+import dev.attune.health.bake.Excuse;
 import dev.attune.health.bake.Harm;
 import dev.attune.health.bake.ReferenceSummary;
+import dev.attune.health.bake.UndoChoice;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.services.bake.BakeRecord;
 import dev.attune.services.bake.HarmReport;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -117,19 +120,25 @@ final class ApplicationBake {
         int usual = Steps.DEFAULT.count(TimeUnit.SECONDS.toMillis(settings.seconds()));
         int length = (int) Math.max(usual, measureContinuation(write, result, step));
         untilMillis.put(number, (step + length + 1) * steps.millis());
+        Excuse excuse = readExcuse(write);
         switch (result.outcome()) {
             case IN_PROGRESS -> {
                 boolean isOnCanary = write.isOnCanary(view);
-                changeBake(nowMillis, log -> bake.begin(log, number, step, isOnCanary));
+                changeBake(nowMillis, log -> bake.begin(log, number, step, isOnCanary, excuse));
             }
             case REFUSED -> bake.refuse(number);
             case ROLLED_BACK -> bake.rollBack(number, step, length);
             case RELEASED -> {
                 boolean isUndo = write.isUndo(view);
-                changeBake(nowMillis, log -> bake.takeEffect(log, number, step, length, isUndo));
+                changeBake(nowMillis, log -> bake.takeEffect(log, number, step, length, isUndo, excuse));
                 if (isUndo) withdrawUndone(view);
             }
         }
+    }
+
+    private Excuse readExcuse(TracedWrite write) {
+        Excuse excuse = Excuse.NONE;
+        return inherited != null && inherited.hasRepair(write.revision()) ? excuse.inIncident() : excuse;
     }
 
     /** Returns the least length of a write's time, which is 0 unless it took effect under an earlier leader. */
@@ -170,7 +179,15 @@ final class ApplicationBake {
         }
         bake.finding()
                 .filter(found -> reporter.isNew(found) && !found.outlastsUndo())
-                .ifPresent(found -> reporter.setRemark(react(view, found, nowMillis)));
+                .ifPresent(found -> reporter.setRemark((describeRepair(found) + react(view, found, nowMillis)).strip()));
+    }
+
+    private String describeRepair(Bake.Finding found) {
+        return found.suspects().stream()
+                .filter(bake.listRepairs()::contains)
+                .findFirst()
+                .map(each -> "It was already failing before write " + each + ". ")
+                .orElse("");
     }
 
     private Bake.Reaction chooseReaction(StoreView view) {
@@ -215,13 +232,21 @@ final class ApplicationBake {
             if (bake.suspectWrites()) return react(view, bake.finding().orElseThrow(), nowMillis);
             objection = Optional.of("the tuning step could not be taken back");
         } else {
-            objection = AutomaticUndo.findObjection(view, found.harm(), suspects, deployment.isPresent())
-                    .or(() -> context.undo().run(suspects.get(0), reason));
+            objection = undo(view, found.harm(), deployment.isPresent(), reason);
         }
         return objection
                 .map(each ->
                         ("Nothing was undone automatically, because " + each + ". " + deployment.orElse("")).strip())
                 .orElse("");
+    }
+
+    /** Returns why nothing was undone. */
+    private Optional<String> undo(StoreView view, Harm harm, boolean deployed, String reason) {
+        UndoChoice choice = bake.chooseUndo();
+        if (choice.write().isEmpty()) return Optional.of(choice.objection());
+        TracedWrite write = Objects.requireNonNull(writes.get(choice.write().getAsLong()));
+        return AutomaticUndo.findObjection(view, harm, write, deployed)
+                .or(() -> context.undo().run(write, reason));
     }
 
     /** Anybody who may report can claim harm. That alone must not undo the files of other applications. */
@@ -268,7 +293,7 @@ final class ApplicationBake {
         bake.finding()
                 .ifPresentOrElse(
                         found -> reporter.publish(view, found, listSuspects(found), nowMillis),
-                        () -> reporter.end(nowMillis));
+                        () -> reporter.end(bake.hasRecovered()));
 
         boolean reports = bake.hasReference() || readTraffic(nowMillis, TrafficLog::isReporting);
         bake.takeVerdicts().forEach((number, verdict) -> {
@@ -302,14 +327,14 @@ final class ApplicationBake {
     private void storeCheckpoint(long nowMillis) {
         String deployment =
                 findDeployment(List.copyOf(writes.values()), nowMillis).orElse("");
-        List<Long> pastRepairs = bake.listPastRepairs();
+        List<Long> pastUndos = bake.listPastUndos();
         BakeCheckpoint before = stored;
         if (before != null
                 && before.reference().step() == bake.referenceStep()
                 && before.writes().containsAll(writes.keySet())
-                && before.pastRepairs().containsAll(pastRepairs)
+                && before.pastRepairs().containsAll(pastUndos)
                 && (deployment.isEmpty() || !before.deployment().isEmpty())) return;
-        stored = new BakeCheckpoint(bake.summarizeReference(), List.copyOf(writes.keySet()), pastRepairs, deployment);
+        stored = new BakeCheckpoint(bake.summarizeReference(), List.copyOf(writes.keySet()), pastUndos, bake.listRepairs(), deployment);
         context.store().accept(stored.store(application));
     }
 

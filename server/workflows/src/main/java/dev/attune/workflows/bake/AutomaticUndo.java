@@ -18,7 +18,6 @@ import dev.attune.services.keyspace.StoreView;
 import dev.attune.workflows.history.TracedWrite;
 import dev.attune.workflows.history.UndoService;
 import dev.attune.workflows.history.WriteSelector;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
@@ -40,11 +39,8 @@ final class AutomaticUndo {
         this.tuning = tuning;
     }
 
-    /** Returns why the suspects of some harm must not be undone automatically. */
-    static Optional<String> findObjection(StoreView view, Harm harm, List<TracedWrite> suspects, boolean deployed) {
-        if (suspects.size() != 1) return Optional.of("several writes came before the harm");
-        TracedWrite write = suspects.get(0);
-        if (!harm.sure()) return Optional.of("this kind of harm is only reported");
+    /** Returns why a write must not be undone automatically, although the traffic calls for that. */
+    static Optional<String> findObjection(StoreView view, Harm harm, TracedWrite write, boolean deployed) {
         if (deployed) return Optional.of("a deployment may be the cause");
         if (write.isUndo(view)) return Optional.of("the write is itself an undo");
         if (write.isEmergency()) return Optional.of("the write is an emergency release");

@@ -140,11 +140,10 @@ final class HarmReporter {
     }
 
     /** Ends the report, if there is one. */
-    void end(long nowMillis) {
+    void end(boolean hasRecovered) {
         HarmReport open = report;
         if (open == null) return;
-        if (Bake.isExpired(open.harm(), steps.at(nowMillis) - steps.at(open.foundMillis())))
-            context.delete().accept(HarmReport.key(application));
+        if (!hasRecovered) context.delete().accept(HarmReport.key(application));
         else
             store(new HarmReport(
                     open.environment(),

@@ -233,7 +233,10 @@ final class BakeRunnerTest {
 
     static Stream<Arguments> automaticUndo_staysWithinItsLimits() {
         return Stream.of(
-                objection("this kind of harm is only reported", x -> x.set(ADA, "seconds", "1")),
+                objection("this kind of harm is only reported", x -> {
+                    x.pass(3_600);
+                    x.set(ADA, "error", "t1");
+                }),
                 objection("a deployment may be the cause", x -> {
                     x.deployment = Optional.of("version 2 is deployed");
                     x.set(ADA, "status", "500");
@@ -411,9 +414,9 @@ final class BakeRunnerTest {
 
     @Test
     void graverHarmDuringAFinding_isAnnounced_andNotBlamedOnTheFirstWriteAlone() {
-        leader.setBake(UNDO);
         long slow = leader.set(ADA, "seconds", "1");
         leader.pass(600);
+        leader.setBake(UNDO);
         long fatal = leader.set(BO, "status", "500");
         leader.pass(90);
 

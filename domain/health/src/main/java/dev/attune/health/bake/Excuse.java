@@ -1,0 +1,43 @@
+package dev.attune.health.bake;
+
+import dev.attune.health.work.Symptom;
+
+/** What a write is not undone for. The protection stops mistakes, not decisions. */
+public enum Excuse {
+    NONE,
+    /** It only turns switches off. A disabled feature responds promptly with 503 or 4xx, which is only reported. */
+    SWITCH_OFF,
+    /** Its author says that the effect is intended. 503, 4xx, redirects, slowness and unreadiness are not even reported. */
+    INTENDED,
+    /** It was made during an incident. It is never undone, and is reported only if the application got clearly worse with it. */
+    REPAIR,
+    /** Both of the last two, as a maintenance page during an outage. */
+    INTENDED_REPAIR;
+
+    /** Returns the excuse of the same write during an incident. */
+    public Excuse inIncident() {
+        return isIntended() ? INTENDED_REPAIR : REPAIR;
+    }
+
+    public boolean isRepair() {
+        return this == REPAIR || this == INTENDED_REPAIR;
+    }
+
+    public boolean isIntended() {
+        return this == INTENDED || this == INTENDED_REPAIR;
+    }
+
+    /** Returns whether harm is of a kind that it covers, at least in part. */
+    boolean mayCover(Harm harm) {
+        return covers(harm.symptom()) || harm.symptom() == Symptom.FAILS;
+    }
+
+    /** Returns whether it covers a whole symptom. Of {@link Symptom#FAILS}, it can cover only the 503 responses. */
+    boolean covers(Symptom symptom) {
+        return switch (symptom) {
+            case REJECTS -> this == SWITCH_OFF || isIntended();
+            case REDIRECTS, SLOWS, UNREADY -> isIntended();
+            case DIES, FAILS, ABANDONED, SILENT, NEW_ERROR -> false;
+        };
+    }
+}

@@ -1,0 +1,42 @@
+package dev.attune.health.bake;
+
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Symptom;
+import dev.attune.health.work.Work;
+import java.util.Comparator;
+import java.util.List;
+
+/** Tells the harm of one instance from that of its application. */
+final class HarmSpread {
+    private static final double WORST_SHARE_MIN = 0.75;
+    private static final double RATE_FACTOR_MIN = 4;
+    private static final int OTHER_REQUESTS_MIN = 5;
+
+    private HarmSpread() {}
+
+    /** @param amount the bad responses or the seconds beyond the usual ones */
+    private record Excess(double amount, double requests) {}
+
+    /** Returns whether one instance accounts for the harm, while others do their work as usual. */
+    static boolean isConfined(Harm harm, Period now, Period usual) {
+        if (harm.symptom() == Symptom.UNREADY) return harm.after() == 1 && harm.count() > 1;
+        List<Excess> all = now.instances().names().stream()
+                .map(each -> measure(
+                        harm.symptom(), now.instances().get(each), usual.instances().get(each), usual.total()))
+                .toList();
+        Excess worst = all.stream().max(Comparator.comparingDouble(Excess::amount)).orElse(new Excess(0, 0));
+        double amount = all.stream().mapToDouble(Excess::amount).sum();
+        double otherRequests = all.stream().mapToDouble(Excess::requests).sum() - worst.requests;
+        return worst.amount > WORST_SHARE_MIN * amount
+                && otherRequests >= OTHER_REQUESTS_MIN
+                && worst.amount / worst.requests > RATE_FACTOR_MIN * (amount - worst.amount) / otherRequests;
+    }
+
+    private static Excess measure(Symptom symptom, Work now, Work own, Work ofAll) {
+        Work usual = own.timed() >= HarmRule.REQUESTS_MIN ? own : ofAll;
+        double amount = symptom == Symptom.SLOWS
+                ? now.seconds() - now.timed() * usual.meanSeconds()
+                : symptom.count(now) - now.all() * symptom.measureShare(usual);
+        return new Excess(amount > 0 ? amount : 0, now.all());
+    }
+}

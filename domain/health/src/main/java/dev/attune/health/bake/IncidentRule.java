@@ -1,0 +1,84 @@
+package dev.attune.health.bake;
+
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Reference;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.Work;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides whether an application is in an incident: whether the thresholds of the {@link HarmRule} find its last moments worse than its last
+ * hour. A service that always fails a little is in none.
+ */
+public final class IncidentRule {
+    /** After so many steps, the traffic shows whether a repair made an incident worse. */
+    static final int REACTION_STEPS = 4;
+
+    // Fewer say too little about the usual durations, unless the whole history has no more.
+    private static final int USUAL_REQUESTS_MIN = 100;
+    private static final int COMPARED_STEPS = 2;
+    private static final double COLLAPSE_SHARE = 0.25;
+    private static final double COLLAPSE_POINTS = 0.3;
+
+    private IncidentRule() {}
+
+    /** Returns the present incident. */
+    public static Optional<Incident> find(TrafficLog log) {
+        return findBefore(log, log.step());
+    }
+
+    /** Returns the incident just before a step of the last minute. */
+    static Optional<Incident> findBefore(TrafficLog log, long step) {
+        List<Period> steps = readBefore(log, step);
+        if (steps.isEmpty()) return Optional.empty();
+        Reference recent = log.readReference(Math.min(step, log.step()) - COMPARED_STEPS);
+        for (Period usual : listUsual(log, recent)) {
+            Optional<HarmRule.Found> found = HarmRule.ofLastMoments(recent.withUsual(usual), steps).find(log.errors());
+            if (found.isEmpty()) continue;
+            Harm harm = found.get().harm();
+            Period now = Period.sumNewest(steps, Math.max(found.get().stepsSinceOnset() + 1, recent.stepsPerReport()));
+            return Optional.of(new Incident(harm, countServing(now) == 1 || HarmSpread.isConfined(harm, now, usual)));
+        }
+        return Optional.empty();
+    }
+
+    private static List<Period> readBefore(TrafficLog log, long step) {
+        List<Period> recent = log.readRecent();
+        return recent.subList(0, (int) Math.max(0, recent.size() - Math.max(0, log.step() - step)));
+    }
+
+    /** An incident of unknown age is a part of the hour's mean. So the hour is cut off at each of its periods, the oldest first. */
+    private static List<Period> listUsual(TrafficLog log, Reference recent) {
+        List<Period> candidates = new ArrayList<>();
+        Period sum = Period.NONE;
+        for (Period each : log.listHour()) {
+            sum = Period.sum(List.of(sum, each));
+            if (sum.total().done() >= USUAL_REQUESTS_MIN) candidates.add(sum);
+        }
+        // The hour may have begun with another incident.
+        candidates.add(recent.usual());
+        return candidates;
+    }
+
+    private static long countServing(Period now) {
+        return now.instances().names().stream()
+                .filter(each -> now.instances().get(each).all() > 0)
+                .count();
+    }
+
+    /**
+     * Returns whether most of the remaining successes ended at once with a write, {@link #REACTION_STEPS} ago. An incident that grows does so
+     * gradually, and slowness does not count, because a longer timeout turns failures into slow successes.
+     */
+    static boolean hasCollapsedWith(TrafficLog log, long writeStep) {
+        Work before = Period.sumNewest(readBefore(log, writeStep), COMPARED_STEPS).total();
+        // The reports of the next step may still begin before the write.
+        Work after = Period.sumNewest(readBefore(log, writeStep + REACTION_STEPS), COMPARED_STEPS).total();
+        double shareAfter = after.all() == 0 ? 0 : after.done() / after.all();
+        return before.done() >= HarmRule.REQUESTS_MIN
+                && after.done() < COLLAPSE_SHARE * before.done()
+                && before.done() / before.all() - shareAfter >= COLLAPSE_POINTS;
+    }
+}

@@ -38,6 +38,7 @@ import dev.attune.workflows.catalog.ErasureService;
 import dev.attune.workflows.drafts.DraftService;
 import dev.attune.workflows.history.HistoryQuery;
 import dev.attune.workflows.history.HistoryService;
+import dev.attune.workflows.history.RepeatService;
 import dev.attune.workflows.history.UndoService;
 import dev.attune.workflows.history.WriteLabels;
 import dev.attune.workflows.history.WriteSelector;
@@ -88,6 +89,7 @@ final class WorkflowPermissionsTest {
                 HistoryService.class,
                 OverviewService.class,
                 PromotionService.class,
+                RepeatService.class,
                 TimelineService.class,
                 UndoService.class);
     }
@@ -137,6 +139,12 @@ final class WorkflowPermissionsTest {
                 by -> history.list(by, new HistoryQuery("prod", "orders", "", "", 0, Long.MAX_VALUE, 10)));
         matrix.row("HarmService.list/3", Set.of(Verb.READ), by -> new HarmService(reads).list(by, "prod", "orders"));
         undo(new UndoService(reads, files.pipeline(), changes, rollouts.rollouts(), audit, WriteLabels.createIndex()));
+        var repeat =
+                new RepeatService(reads, files.pipeline(), changes, rollouts.rollouts(), WriteLabels.createIndex());
+        matrix.row(
+                "RepeatService.submit/4",
+                Set.of(Verb.EDIT),
+                by -> repeat.submit(by, "prod", new WriteSelector.AtRevision(1), new RepeatService.Options("", true)));
         matrix.row("OverviewService.of/1", Permission.KNOWN, overview::of);
         ReleaseRetention retention = new ReleaseRetention(
                 reads, audit, Clock.systemUTC(), files.pipeline().rolloutIndex());
@@ -159,7 +167,7 @@ final class WorkflowPermissionsTest {
         PromotionScope scope = new PromotionScope("staging", "prod", "orders", "", "");
         matrix.row("PromotionService.compare/2", Set.of(Verb.READ), by -> service.compare(by, scope));
         var request = new PromoteRequest(
-                "staging", "orders", null, null, null, null, null, null, null, null, null, null, null, null);
+                "staging", "orders", null, null, null, null, null, null, null, null, null, null, null, null, null);
         matrix.row("PromotionService.promote/3", Set.of(Verb.EDIT), by -> service.promote(by, "prod", request));
     }
 

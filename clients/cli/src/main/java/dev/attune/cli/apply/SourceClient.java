@@ -42,6 +42,8 @@ public final class SourceClient {
     private final String environment;
     private final String name;
     private final ApiPath path;
+    private boolean intended;
+    private boolean mayRepeat;
 
     public SourceClient(ApiClient client, String environment, String name) {
         this.client = client;
@@ -59,6 +61,21 @@ public final class SourceClient {
                 + Digests.sha256(Bytes.utf8(location)).substring(0, 8);
     }
 
+    /** Says in the following requests that the effect of the files is intended. */
+    public void declareIntent() {
+        intended = true;
+    }
+
+    /** Lets the files repeat what a canary has stopped, as the strategy {@code checked} does. */
+    public void allowRepetition() {
+        mayRepeat = true;
+    }
+
+    /** Returns the path of a step that checks the files. */
+    private ApiPath resolveStep(String step) {
+        return path.resolve(step).flag("intended", intended).query("strategy", mayRepeat ? "checked" : null);
+    }
+
     public ApiClient client() {
         return client;
     }
@@ -73,7 +90,11 @@ public final class SourceClient {
 
     public SourceState read() {
         try {
-            return client.call(ApiRequest.get(path), SourceState.class).body();
+            SourceState state =
+                    client.call(ApiRequest.get(path), SourceState.class).body();
+            // An earlier version refuses the parameter, and never sets this field.
+            mayRepeat &= state.stoppedByCanary() != null;
+            return state;
         } catch (AttuneException e) {
             if (e.code() != ErrorCode.NOT_FOUND) throw e;
             throw new AttuneException(
@@ -85,12 +106,12 @@ public final class SourceClient {
     }
 
     DriftResponse compare(DriftRequest request) {
-        return client.call(ApiRequest.json("POST", path.resolve("compare"), request), DriftResponse.class)
+        return client.call(ApiRequest.json("POST", resolveStep("compare"), request), DriftResponse.class)
                 .body();
     }
 
     public DryRunResponse dryRun(DryRunRequest request) {
-        return client.call(ApiRequest.json("POST", path.resolve("dry-run"), request), DryRunResponse.class)
+        return client.call(ApiRequest.json("POST", resolveStep("dry-run"), request), DryRunResponse.class)
                 .body();
     }
 
@@ -105,7 +126,7 @@ public final class SourceClient {
                                 .map(PlannedFile::desired)
                                 .toList())
                         .toList());
-        VoteResponse vote = DryRunVotes.request(client, ApiRequest.json("POST", path.resolve("vote"), request));
+        VoteResponse vote = DryRunVotes.request(client, ApiRequest.json("POST", resolveStep("vote"), request));
         boolean onlySettings =
                 plan.files().stream().allMatch(each -> each.drift().kind() == DriftState.SAME);
         return onlySettings && vote.outcome().equals(VoteResponse.UNCHECKED)
@@ -119,7 +140,7 @@ public final class SourceClient {
     }
 
     SourceChange submit(SourceChangeRequest request) {
-        SourceChange change = client.call(ApiRequest.json("POST", path.resolve("changes"), request), SourceChange.class)
+        SourceChange change = client.call(ApiRequest.json("POST", resolveStep("changes"), request), SourceChange.class)
                 .body();
         // The client has waited for a delivery that outlasted the request.
         return request.release()

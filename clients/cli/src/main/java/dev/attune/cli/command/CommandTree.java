@@ -38,6 +38,7 @@ import dev.attune.cli.command.rollout.CanaryCommands;
 import dev.attune.cli.command.rollout.ChangeCommands;
 import dev.attune.cli.command.rollout.PromoteCommand;
 import dev.attune.cli.command.rollout.ReleaseCommand;
+import dev.attune.cli.command.rollout.RepeatCommand;
 import dev.attune.cli.command.rollout.RestartCommand;
 import dev.attune.cli.command.rollout.RolloutCommands;
 import dev.attune.cli.command.support.BaseCommand;
@@ -167,6 +168,7 @@ public final class CommandTree {
         HISTORY,
         DIFF,
         ROLLBACK,
+        REPEAT,
         DELETE,
         IMPORT,
         WATCH,
@@ -244,6 +246,7 @@ public final class CommandTree {
             case HISTORY -> new HistoryCommand();
             case DIFF -> new DiffCommand();
             case ROLLBACK -> new RollbackCommand();
+            case REPEAT -> new RepeatCommand();
             case DELETE -> new DeleteCommand();
             case IMPORT -> new ImportCommand();
             case WATCH -> new WatchCommand();

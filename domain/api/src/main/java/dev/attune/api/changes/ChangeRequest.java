@@ -17,10 +17,18 @@ public record ChangeRequest(
         @Nullable @JsonPropertyDescription("When to release the approved change, as in 2026-12-24T18:00:00Z.")
                 String releaseAt,
         @Nullable @JsonPropertyDescription("The users whose review is requested. Others may approve too.")
-                List<String> reviewers) {
+                List<String> reviewers,
+        @Nullable @JsonPropertyDescription(
+                        "True if the effect is intended, as with a maintenance page. Approvals cover it.")
+                Boolean intended) {
     /** Creates a request that leaves the strategy and the time to whoever releases the change. */
     public ChangeRequest(@Nullable String message, @Nullable List<Edit> edits) {
-        this(message, edits, null, null, null);
+        this(message, edits, null, null, null, null);
+    }
+
+    /** Returns a copy with this intent. A request without one omits the field, which earlier versions refuse. */
+    public ChangeRequest withIntent(boolean declared) {
+        return new ChangeRequest(message, edits, rollout, releaseAt, reviewers, declared ? true : null);
     }
 
     /** The edit of one file. */

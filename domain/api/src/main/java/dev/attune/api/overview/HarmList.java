@@ -36,7 +36,9 @@ public record HarmList(List<Entry> findings) {
             @JsonPropertyDescription(
                             "Whether the undo route accepts it, which it does not for a canary rule or a restart.")
                     boolean undoable,
-            @Nullable String undoneBy) {}
+            @Nullable String undoneBy,
+            @JsonPropertyDescription("The command that confirms it, if it was undone for harm that may be intended.")
+                    @Nullable String repeat) {}
 
     /** The requests and error lines of one step. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

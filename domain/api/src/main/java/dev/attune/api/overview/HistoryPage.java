@@ -45,6 +45,8 @@ public record HistoryPage(
             @JsonPropertyDescription("Who released the change request, unless that was its author.") @Nullable String releasedBy,
             @Nullable Long rollout,
             @Nullable Boolean emergency,
+            @JsonPropertyDescription("True if its author has said that the effect is intended; otherwise absent.")
+                    @Nullable Boolean intended,
             @JsonPropertyDescription("The number of tuning steps, if there are several.") @Nullable Integer steps,
             @JsonPropertyDescription("The time of the first of these steps.") @Nullable String since) {}
 

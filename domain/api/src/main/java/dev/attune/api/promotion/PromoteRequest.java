@@ -22,4 +22,5 @@ public record PromoteRequest(
         @JsonPropertyDescription("Also copies the values of the secrets that keys does not name.") @Nullable Boolean copySecrets,
         @JsonPropertyDescription("The keys whose emergency release may be undone; * for all.") @Nullable List<String> undoEmergency,
         @JsonPropertyDescription("When to release the approved change, as in 2026-12-24T18:00:00Z.") @Nullable String releaseAt,
-        @JsonPropertyDescription("The users whose review is requested.") @Nullable List<String> reviewers) {}
+        @JsonPropertyDescription("The users whose review is requested.") @Nullable List<String> reviewers,
+        @JsonPropertyDescription("True if the effect is intended, as with a maintenance page.") @Nullable Boolean intended) {}

@@ -7,5 +7,7 @@ public enum Exemption {
     /** Approvals and freezes do not apply. The write is audited and announced as an emergency release. */
     EMERGENCY,
     /** A protected environment tests the write on no canary, because its client cannot wait for minutes. */
-    CANARY
+    CANARY,
+    /** Its effect is intended, as with a maintenance page: it gets no stage, and the bake time accepts the usual signs of such an effect. */
+    INTENDED
 }

@@ -40,7 +40,8 @@ public final class Bake {
     private Reference reference;
     private @Nullable Finding finding;
     private UndoRule undoRule = UndoRule.ONLY_SURE;
-    // The harm that a write was meant to have. It outlasts that write's time, so that a later write is not blamed for it.
+    // The harm that a write was meant to have. It outlasts that write's time, so that a later write is not blamed for
+    // it.
     private @Nullable Harm intendedEffect;
     private boolean mayBeIntended;
     private boolean hasRecovered;
@@ -159,7 +160,8 @@ public final class Bake {
     /** Returns the excuse of a write. Only the first look at the traffic counts, because the write itself can start an incident. */
     private Excuse admit(TrafficLog log, long write, long step, Excuse claimed) {
         BakedChange known = changes.get(write);
-        boolean isRepair = claimed.isRepair() || (known == null ? hasIncident(log, step) : known.excuse().isRepair());
+        boolean isRepair = claimed.isRepair()
+                || (known == null ? hasIncident(log, step) : known.excuse().isRepair());
         // The reference of a repair shows the incident, which would hide the harm of the next write.
         if (hadRepair && !isRepair && known == null && finding == null) replaceReference(log, step);
         refreshReference(log, step);
@@ -318,9 +320,10 @@ public final class Bake {
     private Excuse findExcuse(Harm harm, long onset, Reaction reaction) {
         if (!harm.instances().isEmpty()) return Excuse.NONE;
         if (intendedEffect != null && !harm.exceeds(intendedEffect)) return Excuse.INTENDED;
-        List<Excuse> excuses = Suspects.select(changes, onset, true, clearsEarlier(harm, reaction), false).writes().stream()
-                .map(each -> Objects.requireNonNull(changes.get(each)).excuse())
-                .toList();
+        List<Excuse> excuses =
+                Suspects.select(changes, onset, true, clearsEarlier(harm, reaction), false).writes().stream()
+                        .map(each -> Objects.requireNonNull(changes.get(each)).excuse())
+                        .toList();
         if (excuses.stream().anyMatch(Excuse::isIntended)) return Excuse.INTENDED;
         return excuses.contains(Excuse.SWITCH_OFF) ? Excuse.SWITCH_OFF : Excuse.NONE;
     }
@@ -387,7 +390,10 @@ public final class Bake {
         finding = new Finding(harm, List.copyOf(suspects), finding == null ? now : finding.step, followsUndo);
         undoRule = UndoRule.of(harm, found.onsetStep, found.isExcused, reference, steps);
         mayBeIntended = Excuse.INTENDED.mayCover(harm)
-                && new HarmRule(reference, steps).beyond(Excuse.INTENDED).find(new ErrorHistory()).isEmpty();
+                && new HarmRule(reference, steps)
+                        .beyond(Excuse.INTENDED)
+                        .find(new ErrorHistory())
+                        .isEmpty();
         suspects.forEach(each -> markWorse(each, harm.describe()));
         if (followsUndo) markUndosFailed(harm);
         else undoStep = NEVER;
@@ -413,10 +419,9 @@ public final class Bake {
             undoHasHelped = true;
             return;
         }
-        // Somebody who repeats a redirect after its undo wants it, so the undo has not failed.
-        boolean isRepeated = open.harm.mayBeIntended() && hasWriteSinceUndo();
-        if (isUndoOverdue(now) && !open.outlastsUndo && !isRepeated) {
-            Harm harm = findHarm(log, steps, deaths, reaction).map(Sighting::harm).orElse(null);
+        if (isUndoOverdue(now) && !open.outlastsUndo) {
+            Harm harm =
+                    findHarm(log, steps, deaths, reaction).map(Sighting::harm).orElse(null);
             // Without new evidence, the application may only be too quiet to show its recovery.
             if (harm == null && (open.harm.symptom() != Symptom.DIES || deaths.hasInstances)) return;
             if (harm != null && reaction != Reaction.REPORT && !writesBehindSteps.isEmpty()) {

@@ -33,7 +33,13 @@ public record Harm(
 
     /** Creates harm to requests, or to the application as a whole. */
     public Harm(
-            Symptom symptom, String subject, List<String> instances, double before, double after, long count, boolean sure) {
+            Symptom symptom,
+            String subject,
+            List<String> instances,
+            double before,
+            double after,
+            long count,
+            boolean sure) {
         this(symptom, subject, instances, before, after, count, sure, WorkKind.REQUESTS);
     }
 
@@ -62,11 +68,6 @@ public record Harm(
         return sure && symptom != Symptom.DIES && after > (symptom == Symptom.UNREADY ? 1 : CANARY_SHARE_MAX);
     }
 
-    /** Returns whether a write may be meant to have this effect. */
-    public boolean mayBeIntended() {
-        return symptom == Symptom.REDIRECTS || symptom == Symptom.REJECTS;
-    }
-
     /** Returns whether work has stopped that may just not arrive, as when a queue is empty. That is reported, but never undone. */
     public boolean mayBeIdleness() {
         return symptom == Symptom.SILENT && kind != WorkKind.REQUESTS;
@@ -78,7 +79,8 @@ public record Harm(
 
     /** Returns the harm in words, with its figures. It quotes no log line, because that may contain a value. */
     public String describe() {
-        String figures = kind == WorkKind.REQUESTS || symptom == Symptom.SLOWS ? describeRequests() : describeOtherWork();
+        String figures =
+                kind == WorkKind.REQUESTS || symptom == Symptom.SLOWS ? describeRequests() : describeOtherWork();
         return instances.isEmpty() ? figures : "on " + describeInstances() + ", " + figures;
     }
 
@@ -99,22 +101,20 @@ public record Harm(
         String requests = count + " " + kind.describe(subject);
         String shares = " (before: " + formatShare(before) + ")";
         return switch (symptom) {
-                    case DIES -> Math.round(after) + " of " + count + " instances died";
-                    case UNREADY -> Math.round(after) + " of " + count + " instances are not ready";
-                    case ABANDONED ->
-                        formatShare(after) + " of " + requests + " were abandoned by their clients" + shares;
-                    case FAILS -> formatShare(after) + " of " + requests + " got 5xx responses" + shares;
-                    case REJECTS -> formatShare(after) + " of " + requests + " got 4xx responses" + shares;
-                    case REDIRECTS -> formatShare(after) + " of " + requests + " were redirected" + shares;
-                    case SILENT ->
-                        subject.isEmpty()
-                                ? "no request completed, instead of about " + Math.round(before)
-                                : "no request to " + subject + " completed, instead of about " + Math.round(before);
-                    case SLOWS ->
-                        requests + " took " + formatDuration(after) + " on average (before: " + formatDuration(before)
-                                + ")";
-                    case NEW_ERROR -> "the log has " + count + " lines of a new error, template " + subject;
-                };
+            case DIES -> Math.round(after) + " of " + count + " instances died";
+            case UNREADY -> Math.round(after) + " of " + count + " instances are not ready";
+            case ABANDONED -> formatShare(after) + " of " + requests + " were abandoned by their clients" + shares;
+            case FAILS -> formatShare(after) + " of " + requests + " got 5xx responses" + shares;
+            case REJECTS -> formatShare(after) + " of " + requests + " got 4xx responses" + shares;
+            case REDIRECTS -> formatShare(after) + " of " + requests + " were redirected" + shares;
+            case SILENT ->
+                subject.isEmpty()
+                        ? "no request completed, instead of about " + Math.round(before)
+                        : "no request to " + subject + " completed, instead of about " + Math.round(before);
+            case SLOWS ->
+                requests + " took " + formatDuration(after) + " on average (before: " + formatDuration(before) + ")";
+            case NEW_ERROR -> "the log has " + count + " lines of a new error, template " + subject;
+        };
     }
 
     /** Returns the names of the first instances. */

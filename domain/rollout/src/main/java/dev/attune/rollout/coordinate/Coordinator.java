@@ -238,9 +238,7 @@ public final class Coordinator {
     }
 
     private static String describeFailedVerdict(RolloutRecord record, VerdictRecord verdict) {
-        return record.kind() == RolloutKind.PROTECTED_WRITE
-                ? verdict.reason() + ". If that is intended, repeat the write with --strategy checked"
-                : "judged: " + verdict.reason();
+        return record.kind() == RolloutKind.PROTECTED_WRITE ? verdict.reason() : "judged: " + verdict.reason();
     }
 
     /** While another rollout restarts an instance, a new cohort would change its values, and make its new process restart again. */

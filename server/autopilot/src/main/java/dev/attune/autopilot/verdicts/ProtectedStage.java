@@ -73,11 +73,15 @@ final class ProtectedStage {
             switch (decision.result()) {
                 case FAILED -> {
                     String canary = scope.application() + "/" + String.join(", ", stage.canaries());
+                    String reason = "it was stopped on the canary " + canary + ": " + decision.reason();
                     return new VerdictRecord(
                             record.step(),
                             Judgement.FAILED,
                             0,
-                            "it was stopped on the canary " + canary + ": " + decision.reason());
+                            traffic.read(
+                                    new InstanceScope(scope.environment(), scope.application()),
+                                    nowMillis,
+                                    log -> StageAdvice.addTo(reason, record, log, stage)));
                 }
                 case WAITING -> awaited = decision.reason();
                 case NOT_JUDGED ->

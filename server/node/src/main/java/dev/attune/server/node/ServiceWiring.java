@@ -66,6 +66,8 @@ import dev.attune.workflows.catalog.ErasureService;
 import dev.attune.workflows.drafts.DraftRoutes;
 import dev.attune.workflows.drafts.DraftService;
 import dev.attune.workflows.history.HistoryService;
+import dev.attune.workflows.history.RepeatRoutes;
+import dev.attune.workflows.history.RepeatService;
 import dev.attune.workflows.history.UndoRoutes;
 import dev.attune.workflows.history.UndoService;
 import dev.attune.workflows.history.WriteFeed;
@@ -202,6 +204,7 @@ final class ServiceWiring {
         new WriteHistoryRoutes(new HistoryService(reads, pipeline.rolloutIndex(), index, clock)).mount(table);
         UndoService undo = new UndoService(reads, pipeline, changes, rollouts.rollouts(), audit, index);
         new UndoRoutes(undo).mount(table);
+        new RepeatRoutes(new RepeatService(reads, pipeline, changes, rollouts.rollouts(), index)).mount(table);
         new HarmRoutes(new HarmService(reads)).mount(table);
         leader.every(
                 1,

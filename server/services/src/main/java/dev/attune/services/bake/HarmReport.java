@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import dev.attune.api.ApiValues;
 import dev.attune.api.overview.HarmList;
+import dev.attune.api.rollouts.IntentAdvice;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
 import dev.attune.health.bake.Harm;
@@ -75,6 +76,7 @@ public record HarmReport(
      *
      * @param undoCommand empty if there is none
      * @param undoneBy empty while it is in effect
+     * @param mayBeIntended whether it was undone automatically for harm that {@code --intended} excuses
      */
     public record Suspect(
             long write,
@@ -84,7 +86,8 @@ public record HarmReport(
             int moreKeys,
             String undoCommand,
             boolean undoable,
-            String undoneBy) {
+            String undoneBy,
+            boolean mayBeIntended) {
 
         private String describe() {
             String names = String.join(", ", keys) + (moreKeys > 0 ? " and " + moreKeys + " more" : "");
@@ -117,7 +120,8 @@ public record HarmReport(
         String advice =
                 switch (state) {
                     case WORSE -> adviseUndo().orElse("To see what has changed, run: attune history " + name);
-                    case UNDONE -> describeUndo() + " Attune reports whether the application recovers.";
+                    case UNDONE ->
+                        describeUndo() + " Attune reports whether the application recovers." + adviseRepetition();
                     case NOT_RECOVERED ->
                         (harm.instances().isEmpty() ? "It needs" : "These instances need")
                                 + " a restart, or there is another cause. "
@@ -125,7 +129,8 @@ public record HarmReport(
                     case RECOVERED ->
                         suspects.isEmpty()
                                 ? ""
-                                : "It was worse since " + describeSuspects() + ": " + harm.describe() + ".";
+                                : "It was worse since " + describeSuspects() + ": " + harm.describe() + "."
+                                        + adviseRepetition();
                 };
         boolean hasTemplate = harm.symptom() == Symptom.NEW_ERROR && state != State.RECOVERED;
         return ((hasTemplate ? "To read the error, run attune metrics templates  " + name + ". " : "") + remark + " "
@@ -144,6 +149,20 @@ public record HarmReport(
         List<String> names = suspects.stream().map(Suspect::undoneBy).distinct().toList();
         return (suspects.size() == 1 ? "The write was" : "The writes were") + " undone by "
                 + String.join(" and ", names) + ".";
+    }
+
+    private String adviseRepetition() {
+        return suspects.stream()
+                .flatMap(each -> findRepeatCommand(each).stream())
+                .findFirst()
+                .map(command -> " " + IntentAdvice.describe(command))
+                .orElse("");
+    }
+
+    private Optional<String> findRepeatCommand(Suspect suspect) {
+        return suspect.mayBeIntended && !suspect.undoneBy.isEmpty()
+                ? Optional.of(IntentAdvice.repeatWrite(environment, suspect.write))
+                : Optional.empty();
     }
 
     private Optional<String> adviseUndo() {
@@ -174,7 +193,8 @@ public record HarmReport(
                                 ApiValues.positiveOrNull(each.moreKeys),
                                 ApiValues.emptyToNull(each.undoCommand),
                                 each.undoable,
-                                ApiValues.emptyToNull(each.undoneBy)))
+                                ApiValues.emptyToNull(each.undoneBy),
+                                findRepeatCommand(each).orElse(null)))
                         .toList(),
                 chart);
     }

@@ -74,7 +74,8 @@ public final class ChangeJson {
                 callerIsCoauthor ? true : null,
                 canaryDiff == null
                         ? null
-                        : new ChangeDetails.CanaryDiff(canaryDiff.keys(), canaryDiff.lines(), canaryDiff.omitted()));
+                        : new ChangeDetails.CanaryDiff(canaryDiff.keys(), canaryDiff.lines(), canaryDiff.omitted()),
+                plan.intended() ? true : null);
     }
 
     /** Returns the rollout, the time and the reviewers of a request. Fails with {@code INVALID_ARGUMENT}. */
@@ -86,7 +87,8 @@ public final class ChangeJson {
                     at == null ? 0 : Math.max(1, Instant.parse(at).toEpochMilli()),
                     false,
                     null,
-                    readReviewers(orEmpty(request.reviewers())));
+                    readReviewers(orEmpty(request.reviewers())),
+                    Boolean.TRUE.equals(request.intended()));
         } catch (DateTimeException | ArithmeticException e) {
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT, "releaseAt: not a time (expected: as in 2026-12-24T18:00:00Z)", e);

@@ -39,6 +39,8 @@ import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.DryRuns;
 import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.Intent;
+import dev.attune.services.pipeline.OwnStops;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.PreparedWrite;
 import dev.attune.services.pipeline.WritePipeline;
@@ -46,6 +48,7 @@ import dev.attune.services.rollouts.RolloutOperations;
 import dev.attune.services.rollouts.RolloutRequest;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -137,17 +140,31 @@ final class ChangeReleases {
         return all.toString();
     }
 
+    /** Returns whether a draft counts as intended without saying so; see {@link Intent#IF_REPEATED}. */
+    boolean isRepetition(String environment, Change change, List<ChangeService.Text> texts, ReleasePlan plan) {
+        StartRolloutRequest rollout = plan.rollout();
+        if (rollout == null || Intent.of(plan.intended(), rollout.strategy()) != Intent.IF_REPEATED) return false;
+        FileSnapshot.SettingsCache cache = new FileSnapshot.SettingsCache();
+        return transactions.read(ReadLevel.LINEARIZABLE, view -> texts.stream()
+                .anyMatch(each -> OwnStops.repeatsStage(
+                        FileSnapshot.read(view, cache, change.file(environment, each.edit())),
+                        each.edit().delete() ? null : each.text())));
+    }
+
     private Batch toBatch(StoredChange held, List<Bytes> texts, String who) {
         List<FileEdit> edits = resolver.rebase(items(held.environment(), held.change(), texts));
         String reason = held.emergency();
         // A canary rule cannot follow a rollout policy, so the gate must refuse it.
         Clearance clearance = held.change().editsCanary() ? Clearance.APPROVED : Clearance.FULL;
-        if (reason == null) return new Batch(edits, draft(held.change(), who), clearance);
+        Set<Exemption> exemptions = EnumSet.noneOf(Exemption.class);
+        if (held.plan().intended()) exemptions.add(Exemption.INTENDED);
+        if (reason == null) return new Batch(edits, draft(held.change(), who).withExemptions(exemptions), clearance);
+        exemptions.add(Exemption.EMERGENCY);
         String message = reason.isBlank()
                 ? ""
                 : reason + ChangeSuffix.encode(held.change().id());
         ReleaseMetadata metadata = new ReleaseMetadata(who, message, clock.millis(), ReleaseMetadata.ANY_BASE);
-        return new Batch(edits, metadata.withExemptions(Set.of(Exemption.EMERGENCY)), Clearance.ROLLOUT);
+        return new Batch(edits, metadata.withExemptions(exemptions), Clearance.ROLLOUT);
     }
 
     /** Returns whether an open change cannot be merged any more. Large changes are not examined, because lists call this. */
@@ -363,7 +380,8 @@ final class ChangeReleases {
         return new RolloutRequest.Load(
                 resolver.rebase(items(held.environment(), held.change(), texts)),
                 held.change().id(),
-                number -> new TxnAttachments(held.unchanged(), planRolloutStart(held, who, number)));
+                number -> new TxnAttachments(held.unchanged(), planRolloutStart(held, who, number)),
+                held.plan().intended());
     }
 
     private List<Operation> planRolloutStart(StoredChange held, String who, long rollout) {

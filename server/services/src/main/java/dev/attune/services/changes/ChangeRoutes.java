@@ -28,6 +28,7 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DeliveryStatus;
+import dev.attune.services.pipeline.Intent;
 import dev.attune.services.rollouts.RolloutJson;
 import java.util.EnumSet;
 import java.util.List;
@@ -157,8 +158,8 @@ public final class ChangeRoutes implements Routes {
                 .headers(ApiHeader.WARNING)
                 .summary("Releases it later by a rollout; the body is that of a rollout without files."));
         table.add(
-                DeliveryStatus.declareOn(
-                                Route.post(CHANGE + "/release", Permission.PUBLISH, "releaseChange", this::release))
+                DeliveryStatus.declareOn(Intent.declareOn(
+                                Route.post(CHANGE + "/release", Permission.PUBLISH, "releaseChange", this::release)))
                         .query(
                                 "emergency",
                                 "true to release an open change now, past approvals and freezes; needs the permission emergency")
@@ -172,7 +173,7 @@ public final class ChangeRoutes implements Routes {
                 .needs(Verb.READ)
                 .returns(200, VoteResponse.class)
                 .summary("Asks the running instances to validate an open change. Publishes nothing."));
-        table.add(Route.post(CHANGE + "/rollout", Permission.PUBLISH, "rollOutChange", this::rollOut)
+        table.add(Intent.declareOn(Route.post(CHANGE + "/rollout", Permission.PUBLISH, "rollOutChange", this::rollOut))
                 .needs(Verb.RELEASE)
                 .accepts(StartRolloutRequest.class)
                 .headers(ApiHeader.WARNING)
@@ -260,10 +261,11 @@ public final class ChangeRoutes implements Routes {
     }
 
     private Reply release(Request request) {
+        boolean intended = Intent.isDeclaredIn(request);
         Delivered<Change> released = request.queryFlag("emergency")
                 ? changes.releaseInEmergency(
-                        request.principal(), environment(request), id(request), FileRequests.message(request))
-                : changes.release(request.principal(), environment(request), id(request));
+                        request.principal(), environment(request), id(request), FileRequests.message(request), intended)
+                : changes.release(request.principal(), environment(request), id(request), intended);
         changes.checkReferences(request.principal(), environment(request), released.result());
         return released.map(ChangeJson::of).toReply();
     }
@@ -298,7 +300,8 @@ public final class ChangeRoutes implements Routes {
     private Reply rollOut(Request request) {
         StartRolloutRequest body = request.json(StartRolloutRequest.class);
         changes.checkRollout(request.principal(), environment(request), id(request), body);
-        RolloutRecord record = changes.rollOut(request.principal(), environment(request), id(request), body);
+        RolloutRecord record = changes.rollOut(
+                request.principal(), environment(request), id(request), body, Intent.isDeclaredIn(request));
         changes.checkStarted(record);
         return Reply.json(201, RolloutJson.record(record));
     }

@@ -34,6 +34,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.EditResolver;
+import dev.attune.services.pipeline.OwnStops;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.rollouts.RolloutOperations;
@@ -125,7 +126,7 @@ public final class ChangeService {
             List<Text> given,
             @Nullable StartRolloutRequest rollout) {
         return createWithCoauthors(
-                caller, environment, new ChangeRequest(message, null, rollout, null, null), given, List.of());
+                caller, environment, new ChangeRequest(message, null, rollout, null, null, null), given, List.of());
     }
 
     /** Creates a draft with the message and the release plan of a request. Its coauthors may not approve it. */
@@ -176,7 +177,7 @@ public final class ChangeService {
 
     private Change storeDraft(Principal caller, String environment, Change change, List<Text> texts, ReleasePlan plan) {
         validate(environment, change, texts);
-        Operation planWrite = checkPlan(caller, environment, change, plan);
+        Operation planWrite = checkPlan(caller, environment, change, texts, plan);
         List<Operation> puts = planPuts(environment, change, texts);
         puts.add(planWrite);
         puts.add(audit.record(caller.name(), "change.create", environment + "/" + change.id(), change.message()));
@@ -186,7 +187,8 @@ public final class ChangeService {
     }
 
     /** Validates what an author requests, and returns the operation that stores it. */
-    private Operation checkPlan(Principal author, String environment, Change change, ReleasePlan plan) {
+    private Operation checkPlan(
+            Principal author, String environment, Change change, List<Text> texts, ReleasePlan plan) {
         StartRolloutRequest rollout = plan.rollout();
         if (change.editsCanary() && (rollout != null || change.edits().size() > 1))
             throw FileRequests.invalid("canary: with a rollout or other files (expected: a change of its own)");
@@ -197,7 +199,9 @@ public final class ChangeService {
                     "A webhook or the override of another rollout needs the release permission.");
         releases.prepare(environment, change, rollout);
         requireSupport(plan);
-        return new ReleasePlan(rollout, plan.atMillis(), mayRelease, null, plan.reviewers())
+        boolean repeats = releases.isRepetition(environment, change, texts, plan);
+        if (repeats) OwnStops.noteRepetition();
+        return new ReleasePlan(rollout, plan.atMillis(), mayRelease, null, plan.reviewers(), plan.intended() || repeats)
                 .toWrite(environment, change.id());
     }
 
@@ -273,7 +277,7 @@ public final class ChangeService {
         Change next = draft(id, caller, message, held.change().createdMillis(), texts)
                 .withCoauthors(held.change().coauthors());
         validate(environment, next, texts);
-        Operation planWrite = checkPlan(caller, environment, next, plan);
+        Operation planWrite = checkPlan(caller, environment, next, texts, plan);
         List<Operation> puts = planPuts(environment, next, texts);
         puts.add(planWrite);
         for (int i = texts.size(); i < held.change().edits().size(); i++)
@@ -539,11 +543,22 @@ public final class ChangeService {
 
     /** Releases a change as it was approved: by its planned rollout, its rollout policy or the default strategy of the environment. */
     public Delivered<Change> release(Principal caller, String environment, String id) {
-        return releases.release(() -> readAuthorized(caller, Verb.RELEASE, environment, id), caller.name());
+        return release(caller, environment, id, false);
+    }
+
+    /** @param intended adds an intent, which only a change without required approvals accepts */
+    Delivered<Change> release(Principal caller, String environment, String id, boolean intended) {
+        return releases.release(
+                () -> readAuthorized(caller, Verb.RELEASE, environment, id).withIntent(intended), caller.name());
     }
 
     /** Releases an open change now, bypassing approvals and freezes. The reason is audited and announced. */
     public Delivered<Change> releaseInEmergency(Principal caller, String environment, String id, String reason) {
+        return releaseInEmergency(caller, environment, id, reason, false);
+    }
+
+    Delivered<Change> releaseInEmergency(
+            Principal caller, String environment, String id, String reason, boolean intended) {
         caller.require(List.of(Verb.RELEASE, Verb.EMERGENCY), environment, "", "");
         if (reason.length() > Release.MESSAGE_LENGTH_MAX / 2) throw FileRequests.invalid("message: too long");
         Supplier<StoredChange> change = () -> {
@@ -551,7 +566,7 @@ public final class ChangeService {
             held.change()
                     .edits()
                     .forEach(each -> caller.require(held.change().file(environment, each), Verb.EMERGENCY));
-            return held.inEmergency(FreeText.requireNoSecret("message", reason));
+            return held.inEmergency(FreeText.requireNoSecret("message", reason)).withIntent(intended);
         };
         Delivered<Change> released = releases.release(change, caller.name());
         try {
@@ -586,7 +601,13 @@ public final class ChangeService {
 
     /** Starts the rollout that the caller chooses, or else the one that the author requested. The change is released when that commits. */
     public RolloutRecord rollOut(Principal caller, String environment, String id, StartRolloutRequest given) {
-        Supplier<StoredChange> change = () -> readAuthorized(caller, Verb.RELEASE, environment, id);
+        return rollOut(caller, environment, id, given, false);
+    }
+
+    RolloutRecord rollOut(
+            Principal caller, String environment, String id, StartRolloutRequest given, boolean intended) {
+        Supplier<StoredChange> change =
+                () -> readAuthorized(caller, Verb.RELEASE, environment, id).withIntent(intended);
         StoredChange held = change.get();
         return releases.rollOut(
                 environment,

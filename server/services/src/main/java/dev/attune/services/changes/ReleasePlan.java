@@ -29,14 +29,16 @@ import org.jspecify.annotations.Nullable;
  * @param authorMayRelease whether the author had the permission to release the change
  * @param scheduled the rollout that replaces the requested one for the current schedule; null for none
  * @param reviewers the users whose review the author requested; null for none
+ * @param intended whether the effect is intended. Earlier versions ignore it, and test the change as usual
  */
 record ReleasePlan(
         @Nullable StartRolloutRequest rollout,
         long atMillis,
         boolean authorMayRelease,
         @Nullable StartRolloutRequest scheduled,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> reviewers) {
-    static final ReleasePlan NONE = new ReleasePlan(null, 0, false, null, null);
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> reviewers,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean intended) {
+    static final ReleasePlan NONE = new ReleasePlan(null, 0, false, null, null, false);
 
     /** Leaves the strategy to the rollout policy. */
     static final StartRolloutRequest DEFAULT_ROLLOUT =
@@ -70,19 +72,23 @@ record ReleasePlan(
     }
 
     private boolean isRequested() {
-        return rollout != null || atMillis > 0;
+        return rollout != null || atMillis > 0 || intended;
     }
 
     /** Extends the digest of a change's content, so that an approval also covers what the author requested. */
     String extendDigest(String content) {
         if (!isRequested()) return content;
         String how = rollout == null ? "" : Records.write(rollout).toUtf8();
-        return Digests.sha256(Bytes.utf8(content + " " + atMillis + " " + how));
+        return Digests.sha256(Bytes.utf8(content + " " + atMillis + " " + how + (intended ? " intended" : "")));
     }
 
     /** Returns the plan with the rollout of a new schedule; null restores the requested rollout. */
     ReleasePlan withScheduled(@Nullable StartRolloutRequest given) {
-        return new ReleasePlan(rollout, atMillis, authorMayRelease, given, reviewers);
+        return new ReleasePlan(rollout, atMillis, authorMayRelease, given, reviewers, intended);
+    }
+
+    ReleasePlan asIntended() {
+        return new ReleasePlan(rollout, atMillis, authorMayRelease, scheduled, reviewers, true);
     }
 
     /** Returns the rollout that the change would get without further instructions, or null for a plain release. */

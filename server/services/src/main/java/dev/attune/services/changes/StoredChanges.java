@@ -68,6 +68,17 @@ final class StoredChanges {
             return new StoredChange(environment, change, revision, rules, rulesRevision, next, emergency, level);
         }
 
+        /** Returns the change with the intent of whoever releases it. Fails if its approvals do not cover that. */
+        StoredChange withIntent(boolean declared) {
+            if (!declared || plan.intended()) return this;
+            if (rules.approvals() > 0)
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION,
+                        "Change " + change.id()
+                                + " was not requested as intended, and approvals must cover that (expected: a new change request with --intended)");
+            return withPlan(plan.asIntended());
+        }
+
         StoredChange inEmergency(String reason) {
             return new StoredChange(
                     environment,

@@ -43,6 +43,8 @@ public enum ClusterFeature {
     FIFTH_LEVEL(5, "Compatibility level 5"),
     SIXTH_LEVEL(6, "Compatibility level 6"),
     PROTECTED_WRITES(7, "A protected environment"),
+    /** Only checked, and never recorded: earlier versions can read its data, but their leader would undo the write. */
+    INTENDED_WRITES(8, "An intended write"),
     ;
 
     /**

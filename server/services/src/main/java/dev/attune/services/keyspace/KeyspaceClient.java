@@ -45,6 +45,11 @@ public final class KeyspaceClient {
         Futures.await(keyspace.requireFeature(feature));
     }
 
+    /** Works like {@link #requireFeature}, for a feature whose data earlier versions can read. */
+    public void checkFeature(ClusterFeature feature) {
+        Futures.await(keyspace.checkFeature(feature));
+    }
+
     /** Returns the compatibility level in this node's state. Waits at most for the store's read lock. */
     public CompatibilityLevel compatibilityLevel() {
         return keyspace.compatibilityLevel();

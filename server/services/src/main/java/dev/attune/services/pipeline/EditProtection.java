@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,8 @@ public final class EditProtection {
     private final StoppedEdits edits;
     private final Map<Coordinate, EmergencyValues> emergencies;
     private final LegacyProtection legacy;
+    private final Intent intent;
+    private boolean repeatsStage;
 
     /**
      * What a source would write.
@@ -61,6 +64,12 @@ public final class EditProtection {
     public record ProtectedKeys(List<String> emergency, List<String> rolledBack) {}
 
     public EditProtection(KeyspaceClient store, String environment, ReadLevel level, FilePermissions permissions) {
+        this(store, environment, level, permissions, Intent.NONE);
+    }
+
+    public EditProtection(
+            KeyspaceClient store, String environment, ReadLevel level, FilePermissions permissions, Intent intent) {
+        this.intent = intent;
         this.store = store;
         this.emergencies = EmergencyValues.list(store, environment, level);
         // That read has brought this node up to date.
@@ -76,17 +85,21 @@ public final class EditProtection {
 
     /** @param reuse gives a content the ciphertexts that another content has for the same secrets; null if it has no newly encrypted one */
     public List<CodedWarning> check(Candidate write, List<String> overrides, @Nullable BinaryOperator<Bytes> reuse) {
-        RepeatedParts repeated = edits.find(write);
+        RepeatedParts all = edits.find(write);
+        RepeatedParts repeated = all.retain(each -> !intent.lifts(each.stop()));
+        List<String> lifted = new ArrayList<>(all.listNames());
+        lifted.removeAll(repeated.listNames());
+        repeatsStage |= all.entries().stream().anyMatch(each -> each.known() && Intent.IF_REPEATED.lifts(each.stop()));
         RepeatedParts blocked = repeated.without(overrides);
         if (legacy.decidesAlone()) {
-            List<CodedWarning> warnings = checkValues(write, overrides, reuse);
+            List<CodedWarning> warnings = checkValues(write, overrides, lifted, reuse);
             if (warnings.isEmpty() || !overrides.isEmpty()) legacy.warnOf(blocked, write.file);
             return warnings;
         }
         // While an emergency value is current, its own refusal says what the source must have.
         blocked.retain(each -> each.stop().kind() != StoppedWrite.Kind.EMERGENCY)
                 .requireNone();
-        List<CodedWarning> warnings = checkValues(write, overrides, reuse);
+        List<CodedWarning> warnings = checkValues(write, overrides, lifted, reuse);
         blocked.requireNone();
         repeated.toWarning()
                 .filter(own -> warnings.stream().noneMatch(each -> each.code().equals(own.code())))
@@ -94,17 +107,31 @@ public final class EditProtection {
         return warnings;
     }
 
+    /** Returns whether the effect of the checked writes counts as intended. */
+    public boolean isIntended() {
+        return intent == Intent.DECLARED || (intent == Intent.IF_REPEATED && repeatsStage);
+    }
+
+    /** @param lifted the keys that only Attune has stopped, and that the intent frees */
     private List<CodedWarning> checkValues(
-            Candidate write, List<String> overrides, @Nullable BinaryOperator<Bytes> reuse) {
+            Candidate write, List<String> overrides, List<String> lifted, @Nullable BinaryOperator<Bytes> reuse) {
         List<CodedWarning> warnings = new ArrayList<>();
         // A stopped value is named first, because it is the likely cause of the rollback.
-        legacy.checkRepeat(write, overrides, reuse)
+        legacy.checkRepeat(
+                        write,
+                        Stream.concat(overrides.stream(), lifted.stream()).toList(),
+                        reuse)
                 .map(WarningCode.STOPPED_VALUE::with)
                 .ifPresent(warnings::add);
         EmergencyValues emergency = emergencies.get(write.file);
         if (emergency != null && write.next != null)
             emergency
-                    .checkUndo(write.format, write.current, write.next, overrides, legacy::isBinding)
+                    .checkUndo(
+                            write.format,
+                            write.current,
+                            write.next,
+                            overrides,
+                            each -> legacy.isBinding(each) && !(each.rollback() && lifted.contains(each.key())))
                     .map(WarningCode.EMERGENCY_UNDONE::with)
                     .ifPresent(warnings::add);
         return warnings;
@@ -116,6 +143,11 @@ public final class EditProtection {
         files.addAll(legacy.listFiles());
         files.addAll(edits.listFiles());
         return files;
+    }
+
+    /** Returns whether the stage of a protected write has stopped an edit in the environment. */
+    public boolean hasStageStop() {
+        return edits.hasStop(Intent.IF_REPEATED::lifts);
     }
 
     /** Returns the files that have a stopped edit. */

@@ -31,7 +31,7 @@ public enum Protection {
                 || !plan.allowsRollout()
                 || isRepair(plan)) return NONE;
         if (turnsOff(plan.unwrap())) return TURNS_OFF;
-        return mayQueue(plan) ? CANARY : NONE;
+        return mayQueue(plan) && !plan.isIntended() ? CANARY : NONE;
     }
 
     /** Returns whether the environment is protected, and the writer can wait for minutes. */

@@ -16,6 +16,7 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.notify.event.EmergencyRelease;
 import dev.attune.services.notify.event.Notification;
 import dev.attune.services.policies.PolicyRollout;
@@ -59,6 +60,8 @@ public final class ReleaseGate {
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT,
                     "An emergency release needs a reason (expected: a message, as with -m)");
+        if (metadata.has(Exemption.INTENDED) && !plan.files().isEmpty())
+            plan.files().get(0).snapshot().view().store().checkFeature(ClusterFeature.INTENDED_WRITES);
         List<String> warnings = new ArrayList<>();
         for (Plan.PlannedEdit file : plan.files()) {
             if (file.direction() == Direction.FURTHER_BACK || file.direction() == Direction.OVERRULE)
@@ -73,7 +76,7 @@ public final class ReleaseGate {
                 }
             }
         }
-        return new AdmittedPlan(plan, warnings);
+        return new AdmittedPlan(plan, warnings, metadata.has(Exemption.INTENDED));
     }
 
     /** Returns a warning if only the compatibility level lets the rollback pass. */
@@ -193,14 +196,30 @@ public final class ReleaseGate {
         return records;
     }
 
+    /** Returns the audit records from which the history and the bake time learn of an intent, and the end of the stops that it lifts. */
+    private List<Operation> recordIntent(Plan plan) {
+        ReleaseMetadata metadata = plan.batch().metadata();
+        List<Operation> records = new ArrayList<>(audit.recordTargets(
+                metadata.author(),
+                "file.intended",
+                plan.files().stream()
+                        .map(each -> each.snapshot().file().toString())
+                        .toList(),
+                ""));
+        plan.files().forEach(each -> records.addAll(OwnStops.planLift(each.resolved())));
+        return records;
+    }
+
     /** A plan that may be delivered. It is valid only in the attempt whose view it was planned on. */
     public final class AdmittedPlan {
         private final Plan plan;
 
         private final List<String> warnings;
         private final List<FileSnapshot> files;
+        private final boolean intended;
 
-        private AdmittedPlan(Plan plan, List<String> warnings) {
+        private AdmittedPlan(Plan plan, List<String> warnings, boolean intended) {
+            this.intended = intended;
             this.plan = plan;
             this.warnings = warnings;
             List<FileSnapshot> snapshots = new ArrayList<>(plan.files().size());
@@ -211,6 +230,22 @@ public final class ReleaseGate {
         /** Returns whether the write is an emergency release, or only undoes the last release of each of its files. */
         public boolean isUrgent() {
             return plan.isUrgent();
+        }
+
+        /** Returns whether the author has said that the effect is intended. */
+        public boolean isIntended() {
+            return intended;
+        }
+
+        /** Returns the plan of a write that names the strategy {@code checked}; see {@link Intent#IF_REPEATED}. */
+        public AdmittedPlan intendIfRepeated() {
+            if (intended
+                    || !Protection.setsValues(this)
+                    || plan.files().stream()
+                            .noneMatch(each -> OwnStops.repeatsStage(
+                                    each.snapshot(), each.resolved().bytes()))) return this;
+            OwnStops.noteRepetition();
+            return new AdmittedPlan(plan, warnings, true);
         }
 
         /** Returns what the author of a rollback must know, such as the secrets that it changes. */
@@ -365,6 +400,7 @@ public final class ReleaseGate {
                 plan.files().forEach(each -> EmergencyValues.planRecord(each, plan.batch())
                         .ifPresent(operations::add));
             }
+            if (intended && !operations.isEmpty()) operations.addAll(recordIntent(plan));
             RollbackRecords.plan(plan, moves, rollout != 0).ifPresent(operations::add);
             return new PlannedWrites(moves, List.copyOf(conditions), operations, failures, null);
         }

@@ -1,5 +1,6 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.api.rollouts.IntentAdvice;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.diff.StoppedEdit;
@@ -39,13 +40,15 @@ record RepeatedParts(String file, List<Entry> entries) {
     /** Fails with {@code FAILED_PRECONDITION} if there is a part. */
     void requireNone() {
         if (entries.isEmpty()) return;
+        String advice = entries.get(0).stop.advice();
         String key = listNames().size() == 1 ? listNames().get(0) : "KEY";
         throw new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
                 switch (entries.get(0).stop.kind()) {
                     case ROLLOUT, OVERRIDDEN ->
                         "This would release the stopped value of " + describe()
-                                + " (expected: a source without that edit, or --undo-rollback " + key + ")";
+                                + " (expected: a source without that edit, or --undo-rollback " + key + ")"
+                                + (advice == null ? "" : ". " + IntentAdvice.describe(advice));
                     case UNDO, ROLLBACK ->
                         "This would undo the rollback of " + describe()
                                 + " (expected: a source without that edit, or --undo-rollback " + key + ")";

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The stopped edits of an environment, as one request sees them. Not thread-safe; blocks. */
@@ -55,6 +56,10 @@ final class StoppedEdits {
                         .thenComparingLong(each -> -revisions.getOrDefault(each, 0L)))
                 .forEach(each -> stops.computeIfAbsent(each.file(), file -> new ArrayList<>())
                         .add(each));
+    }
+
+    boolean hasStop(Predicate<StoppedWrite> condition) {
+        return revisions.keySet().stream().anyMatch(condition);
     }
 
     /** Returns the files that have a stopped edit. */
@@ -100,7 +105,7 @@ final class StoppedEdits {
         return new RepeatedParts(write.file().file(), entries);
     }
 
-    private static List<RepeatedParts.Entry> compare(StoreView view, StoppedWrite stop, Candidate write) {
+    static List<RepeatedParts.Entry> compare(StoreView view, StoppedWrite stop, Candidate write) {
         boolean own = stop.file().equals(write.file());
         TunedValues tuned = DeclaredValues.readStored(view, write.file()).orElse(TunedValues.NONE);
         Document current = own ? write.parse(write.current(), tuned) : readCurrent(view, stop);

@@ -1,5 +1,7 @@
 package dev.attune.services.pipeline;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.attune.api.rollouts.IntentAdvice;
 import dev.attune.config.format.Document;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.record.Records;
@@ -19,6 +21,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.rollout.coordinate.StopCause;
 import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.memory.NodeLimits;
@@ -29,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,13 +42,23 @@ import org.jspecify.annotations.Nullable;
  * @param before the release without the edit; 0 if the file was absent
  * @param after the release with the edit; 0 for a deletion
  * @param origin who or what stopped it and why, as part of a sentence
+ * @param stopper null unless a rollout was stopped; see {@link #findStopper}
+ * @param advice the command that confirms the write; null if its harm cannot be intended
  */
-public record StoppedWrite(Coordinate file, Kind kind, long before, long after, String origin) {
+public record StoppedWrite(
+        Coordinate file,
+        Kind kind,
+        long before,
+        long after,
+        String origin,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Stopper stopper,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String advice) {
     private static final String FOLDER = "stopped-write/";
     private static final int REASON_LENGTH_MAX = 300;
     // The records must not make a large rollback exceed the size of a transaction.
     private static final int ALL_REASONS_LENGTH_MAX = 100_000;
     private static final int PASSED_MAX = 2_000;
+    private static final Pattern BY_STAGE = Pattern.compile("from rollout \\d+, \"it was stopped on the canary ");
 
     /** How the write was stopped. A refusal names the first kind, which is the likely cause of the others. */
     public enum Kind {
@@ -56,6 +70,37 @@ public record StoppedWrite(Coordinate file, Kind kind, long before, long after, 
         ROLLBACK,
         /** The edit is the way back from an emergency release. */
         EMERGENCY
+    }
+
+    /** Who stopped the write. The names are stored. */
+    public enum Stopper {
+        PERSON,
+        /** The guards of a protected write. */
+        STAGE,
+        /** Any other guard, an instance that failed, or the automatic undo. */
+        ATTUNE
+    }
+
+    private static StoppedWrite ofReplacement(Coordinate file, Kind kind, long before, long after, String origin) {
+        return new StoppedWrite(file, kind, before, after, origin, null, null);
+    }
+
+    /** An undo, and a record of an earlier version, have only their origin. */
+    Stopper findStopper() {
+        if (stopper != null) return stopper;
+        if (kind == Kind.UNDO && origin.startsWith("by " + OwnStops.UNDO_AUTHOR)) return Stopper.ATTUNE;
+        return kind == Kind.ROLLOUT && BY_STAGE.matcher(origin).lookingAt() ? Stopper.STAGE : Stopper.PERSON;
+    }
+
+    private static Stopper toStopper(RolloutRecord rollout, StopCause cause) {
+        if (cause == StopCause.PERSON || cause == StopCause.OVERRIDE) return Stopper.PERSON;
+        return cause == StopCause.GUARD && rollout.kind() == RolloutKind.PROTECTED_WRITE
+                ? Stopper.STAGE
+                : Stopper.ATTUNE;
+    }
+
+    static KeyRange of(Coordinate file) {
+        return KeyRange.prefix(SystemKeys.of(FOLDER + file + " "));
     }
 
     static KeyRange all(String environment) {
@@ -72,12 +117,20 @@ public record StoppedWrite(Coordinate file, Kind kind, long before, long after, 
 
     /** Returns the writes that record rollouts, for the transaction that stops them. Blocks. */
     public static List<Operation> planRecords(StoreView view, List<RolloutRecord> stopped, StopCause cause) {
+        return planRecords(view, stopped, cause, Set.of());
+    }
+
+    /** @param harmed the applications whose files are recorded, with those that they import; empty for all */
+    public static List<Operation> planRecords(
+            StoreView view, List<RolloutRecord> stopped, StopCause cause, Set<String> harmed) {
         List<Operation> writes = new ArrayList<>();
         Set<FileMove> recorded = new HashSet<>();
         for (RolloutRecord rollout : stopped) {
             String origin = "from rollout " + rollout.number()
-                    + quote(rollout.reason(), rollout.plan().files().size());
-            for (FileMove planned : rollout.plan().files())
+                    + quote(
+                            IntentAdvice.strip(rollout.reason()),
+                            rollout.plan().files().size());
+            for (FileMove planned : OwnStops.selectUsed(view, rollout, harmed))
                 findMove(view, rollout, planned)
                         .filter(recorded::add)
                         .ifPresent(move -> writes.add(new StoppedWrite(
@@ -85,7 +138,10 @@ public record StoppedWrite(Coordinate file, Kind kind, long before, long after, 
                                         cause == StopCause.OVERRIDE ? Kind.OVERRIDDEN : Kind.ROLLOUT,
                                         move.before(),
                                         move.after(),
-                                        origin)
+                                        origin,
+                                        toStopper(rollout, cause),
+                                        IntentAdvice.findCommand(rollout.reason())
+                                                .orElse(null))
                                 .store()));
         }
         if (LegacyProtection.recordsValues(view.store()))
@@ -124,15 +180,15 @@ public record StoppedWrite(Coordinate file, Kind kind, long before, long after, 
                 + quote(metadata.message(), batch.edits().size());
         StoppedWrite stop;
         if (reversal == null)
-            stop = new StoppedWrite(
+            stop = ofReplacement(
                     move.file(),
                     rollback ? Kind.ROLLBACK : Kind.EMERGENCY,
                     /* before= */ move.after(),
                     /* after= */ move.before(),
                     origin);
         else if (reversal.undone() == null)
-            stop = new StoppedWrite(move.file(), Kind.ROLLBACK, reversal.restored(), move.before(), origin);
-        else stop = new StoppedWrite(move.file(), Kind.UNDO, reversal.restored(), reversal.undone(), origin);
+            stop = ofReplacement(move.file(), Kind.ROLLBACK, reversal.restored(), move.before(), origin);
+        else stop = ofReplacement(move.file(), Kind.UNDO, reversal.restored(), reversal.undone(), origin);
         return Optional.of(stop.store());
     }
 

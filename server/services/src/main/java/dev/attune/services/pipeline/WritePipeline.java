@@ -216,6 +216,7 @@ public final class WritePipeline {
         Set<Long> replaced = admitter.findLaterRollouts(view, batch, false);
         while (true) {
             ReleaseGate.AdmittedPlan plan = admitter.admit(view, batch, replaced, mode);
+            if (strategy == WriteStrategy.CHECKED) plan = plan.intendIfRepeated();
             WriteStrategy chosen = strategy != null
                     ? strategy
                     : plan.files().get(0).environment().delivery().strategyAt(store.compatibilityLevel());

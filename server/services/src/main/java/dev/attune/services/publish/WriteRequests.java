@@ -13,6 +13,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.pipeline.Intent;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +24,7 @@ final class WriteRequests {
 
     /** Declares what {@link #readOptions} reads, and the revision of the write. */
     static Route withReason(Route route) {
-        return FileRequests.onFile(route)
+        return Intent.declareOn(FileRequests.onFile(route))
                 .query("message", "why, in your words")
                 .query("plaintext", "true to store an unmarked value in plaintext although it replaces a secret")
                 .query(
@@ -60,6 +61,7 @@ final class WriteRequests {
         Set<Exemption> requested = EnumSet.noneOf(Exemption.class);
         if (request.queryFlag("plaintext")) requested.add(Exemption.PLAINTEXT);
         if (request.queryFlag("emergency")) requested.add(Exemption.EMERGENCY);
+        if (Intent.isDeclaredIn(request)) requested.add(Exemption.INTENDED);
         return requested;
     }
 

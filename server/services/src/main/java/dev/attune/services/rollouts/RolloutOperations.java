@@ -6,6 +6,7 @@ import dev.attune.config.change.Change;
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.release.AuthorPermissions;
 import dev.attune.config.release.Cohort;
+import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.TxnAttachments;
@@ -135,12 +136,11 @@ public final class RolloutOperations {
             RolloutRequest.Load load = source.load();
             ReleaseMetadata metadata = new ReleaseMetadata(
                             who, request.message(), clock.millis(), ReleaseMetadata.ANY_BASE)
-                    .withPermissions(permissions);
+                    .withPermissions(permissions)
+                    .withExemptions(load.intended() ? Set.of(Exemption.INTENDED) : Set.of());
             Batch batch =
                     new Batch(load.items(), metadata, load.change().isEmpty() ? Clearance.ROLLOUT : Clearance.FULL);
-            ReleaseGate.AdmittedPlan plan = request.taken() == RolloutRequest.Taken.REFUSE
-                    ? pipeline.admit(view, batch)
-                    : pipeline.admitDuringRollout(view, batch, false);
+            ReleaseGate.AdmittedPlan plan = admit(view, batch, request);
             reads.requireFeatureIf(request.strategy() instanceof Strategy.Checked, ClusterFeature.CHECKED_DELIVERY);
             boolean given = request.choice() == RolloutRequest.Choice.GIVEN;
             Optional<PolicyRollout> policy = given ? Optional.empty() : plan.findPolicy();
@@ -163,6 +163,17 @@ public final class RolloutOperations {
         if (request.taken() == RolloutRequest.Taken.OVERRIDE)
             started.awaited.forEach(each -> override(started.record, each));
         return started.record;
+    }
+
+    private ReleaseGate.AdmittedPlan admit(StoreView view, Batch batch, RolloutRequest request) {
+        ReleaseGate.AdmittedPlan plan = request.taken() == RolloutRequest.Taken.REFUSE
+                ? pipeline.admit(view, batch)
+                : pipeline.admitDuringRollout(view, batch, false);
+        // A change that needs approvals has got its intent before its review.
+        boolean mayRepeat = request.choice() == RolloutRequest.Choice.GIVEN
+                && request.strategy() instanceof Strategy.Checked
+                && plan.files().stream().allMatch(each -> each.environment().approvals() == 0);
+        return mayRepeat ? plan.intendIfRepeated() : plan;
     }
 
     /** See {@link WriteChecks#runAfterStart}. */

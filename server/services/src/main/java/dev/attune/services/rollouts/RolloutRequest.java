@@ -88,7 +88,11 @@ public record RolloutRequest(
 
         /** Returns a source for edits that are released without a change. */
         static Source of(List<FileEdit> items) {
-            Load load = new Load(items, "", number -> TxnAttachments.NOTHING);
+            return of(items, false);
+        }
+
+        static Source of(List<FileEdit> items, boolean intended) {
+            Load load = new Load(items, "", number -> TxnAttachments.NOTHING, intended);
             return () -> load;
         }
     }
@@ -100,15 +104,21 @@ public record RolloutRequest(
      * @param change the id of the approved change that the edits belong to; empty for none
      * @param attachments given the rollout's number, returns further conditions and writes for the transaction that
      *     starts it
+     * @param intended whether the author has said that the effect is intended
      */
-    public record Load(List<FileEdit> items, String change, LongFunction<TxnAttachments> attachments) {
+    public record Load(
+            List<FileEdit> items, String change, LongFunction<TxnAttachments> attachments, boolean intended) {
+        public Load(List<FileEdit> items, String change, LongFunction<TxnAttachments> attachments) {
+            this(items, change, attachments, false);
+        }
+
         public Load {
             items = List.copyOf(items);
         }
 
         /** Returns a copy with one more write, which depends on the number of the rollout. */
         Load with(LongFunction<Operation> write) {
-            return new Load(items, change, number -> attachments.apply(number).with(write.apply(number)));
+            return new Load(items, change, number -> attachments.apply(number).with(write.apply(number)), intended);
         }
     }
 }

@@ -25,6 +25,7 @@ import dev.attune.rollout.record.Target;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.instances.InstanceJson;
 import dev.attune.services.outcomes.RolloutHistory;
+import dev.attune.services.pipeline.Intent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +49,7 @@ public final class RolloutRoutes implements Routes {
 
     @Override
     public void mount(RouteTable table) {
-        table.add(Route.postAsync(ALL, Permission.PUBLISH, "startRollout", this::startAndWait)
+        table.add(Intent.declareOn(Route.postAsync(ALL, Permission.PUBLISH, "startRollout", this::startAndWait))
                 .body(Route.BODY_BYTES_CAP)
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .query("wait", "answer when it has ended, at the latest after so many seconds, at most 30")
@@ -113,7 +114,8 @@ public final class RolloutRoutes implements Routes {
         if (message.length() > Release.MESSAGE_LENGTH_MAX / 2) throw FileRequests.invalid("message: too long");
         var reader = new RolloutRequestReader(body);
         RolloutRequest how = reader.toRequest(message);
-        return rollouts.start(request.principal(), environment, how, reader.toEdits(environment));
+        return rollouts.start(
+                request.principal(), environment, how, reader.toEdits(environment), Intent.isDeclaredIn(request));
     }
 
     private Reply rollBack(Request request) {

@@ -42,12 +42,17 @@ public final class RolloutService {
      * nothing would change, or if another rollout has locked a file and {@code how} neither queues nor overrides.
      */
     public RolloutRecord start(Principal caller, String environment, RolloutRequest how, List<FileEdit> files) {
+        return start(caller, environment, how, files, false);
+    }
+
+    RolloutRecord start(
+            Principal caller, String environment, RolloutRequest how, List<FileEdit> files, boolean intended) {
         caller.require(List.of(Verb.EDIT, Verb.RELEASE), environment, "", "");
         if (files.isEmpty() || files.size() > RolloutPlan.FILES_MAX)
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT,
                     "files: " + files.size() + " (expected: 1.." + RolloutPlan.FILES_MAX + ")");
-        return begin(caller, environment, how, files);
+        return begin(caller, environment, how, files, intended);
     }
 
     /**
@@ -72,17 +77,19 @@ public final class RolloutService {
                 caller,
                 environment,
                 how.with(how.strategy(), rollout.record().plan().restarts()),
-                rollouts.planUndo(rollout.record()));
+                rollouts.planUndo(rollout.record()),
+                false);
     }
 
-    private RolloutRecord begin(Principal caller, String environment, RolloutRequest how, List<FileEdit> files) {
+    private RolloutRecord begin(
+            Principal caller, String environment, RolloutRequest how, List<FileEdit> files, boolean intended) {
         for (FileEdit each : files)
             if (each instanceof FileEdit.RollBack) caller.require(each.file(), Verb.ROLLBACK);
             else caller.require(each.file(), Verb.EDIT, Verb.RELEASE);
         RolloutRecord started = rollouts.start(
                 environment,
                 how,
-                RolloutRequest.Source.of(files),
+                RolloutRequest.Source.of(files, intended),
                 caller.name(),
                 new GrantedPermissions(caller.rights()));
         rollouts.checkStarted(started);

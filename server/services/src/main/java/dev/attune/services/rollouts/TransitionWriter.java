@@ -24,6 +24,7 @@ import dev.attune.rollout.coordinate.RolloutControl;
 import dev.attune.rollout.coordinate.StopCause;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;
@@ -215,12 +216,23 @@ final class TransitionWriter {
             records.addAll(new Transactions(reads)
                     .read(
                             ReadLevel.atLeast(rollout.recordRevision()),
-                            view -> StoppedWrite.planRecords(view, List.of(next), cause)));
+                            view -> StoppedWrite.planRecords(
+                                    view, List.of(next), cause, listHarmed(rollout, next, cause))));
         all.add(new Transition.Part(List.of(), records));
         Operation.Txn txn = new Transition.Move(next.toHistory(), move.pointers(), move.exact()).txn(rollout, all);
         KeyspaceClient.Done done = reads.runWithoutListLimit(txn);
         if (done.succeeded()) reportMove(rollout.record(), next);
         return done;
+    }
+
+    /** Returns the applications that have stopped a protected write, whose reason names their instances; empty if that is not known. */
+    private static Set<String> listHarmed(Rollout rollout, RolloutRecord next, StopCause cause) {
+        if (next.kind() != RolloutKind.PROTECTED_WRITE || (cause != StopCause.GUARD && cause != StopCause.FAILURE))
+            return Set.of();
+        return rollout.targets().keySet().stream()
+                .filter(each -> next.reason().contains(each.toString()))
+                .map(InstanceRef::application)
+                .collect(Collectors.toSet());
     }
 
     /** Returns whether this is a step of an ordinary write that goes well, which the logs omit. */

@@ -479,7 +479,7 @@ final class NotificationDeliveryTest {
     }
 
     private void reportHarm(String application, HarmReport.State state, long write) {
-        var suspect = new HarmReport.Suspect(write, 1, "ada", List.of("size"), 0, "", true, "");
+        var suspect = new HarmReport.Suspect(write, 1, "ada", List.of("size"), 0, "", true, "", false);
         var report = new HarmReport(
                 "prod", application, state, Harm.ofDeaths(2, 2, true), 1, List.of(suspect), "", List.of(), true);
         write(Operation.Put.of(HarmReport.key(new InstanceScope("prod", application)), Records.write(report)));

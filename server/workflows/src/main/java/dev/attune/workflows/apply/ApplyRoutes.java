@@ -28,6 +28,8 @@ import dev.attune.http.Routes;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DeliveryStatus;
+import dev.attune.services.pipeline.Intent;
+import java.util.function.Function;
 
 /** Serves the steps of {@code attune apply}. */
 public final class ApplyRoutes implements Routes {
@@ -65,18 +67,18 @@ public final class ApplyRoutes implements Routes {
                 .needs(Verb.READ)
                 .returns(200, FileSource.class)
                 .summary("The source that applies a file, and the emergency releases that it must not undo."));
-        table.add(post("/compare", "compareSource", DriftRequest.class, service::compare)
+        table.add(postFiles("/compare", "compareSource", DriftRequest.class, service::compare)
                 .returns(200, DriftResponse.class)
                 .summary("Compares files with their current releases. Changes nothing."));
-        table.add(post("/dry-run", "dryRunSource", DryRunRequest.class, service::dryRun)
+        table.add(postFiles("/dry-run", "dryRunSource", DryRunRequest.class, service::dryRun)
                 .returns(200, DryRunResponse.class)
                 .summary("Validates a series of changes, each as if the earlier ones were released. Changes nothing."));
-        table.add(post("/vote", "voteOnSource", DryRunRequest.class, service::vote)
+        table.add(postFiles("/vote", "voteOnSource", DryRunRequest.class, service::vote)
                 .returns(200, VoteResponse.class)
                 .summary("Asks the running instances to validate the result of a series of changes. Changes nothing."));
         table.add(
                 DeliveryStatus.declareOn(
-                                post("/changes", "submitSourceChange", SourceChangeRequest.class, service::submit))
+                                postFiles("/changes", "submitSourceChange", SourceChangeRequest.class, service::submit))
                         .returns(200, SourceChange.class)
                         .returns(202, SourceChange.class)
                         .summary(
@@ -102,14 +104,30 @@ public final class ApplyRoutes implements Routes {
     }
 
     private static <T extends Record> Route post(String suffix, String operation, Class<T> type, Step<T> step) {
+        return post(suffix, operation, type, step, ApplyRoutes::source);
+    }
+
+    private static <T extends Record> Route post(
+            String suffix, String operation, Class<T> type, Step<T> step, Function<Request, SourceRef> source) {
         return Route.post(
                         SOURCE + suffix,
                         Permission.PUBLISH,
                         operation,
-                        request -> toReply(step.run(request.principal(), source(request), request.json(type))))
+                        request -> toReply(step.run(request.principal(), source.apply(request), request.json(type))))
                 .body(Route.BODY_BYTES_CAP)
                 .needs(Verb.EDIT)
                 .accepts(type);
+    }
+
+    /** Declares a step that checks files against the stopped edits. */
+    private static <T extends Record> Route postFiles(String suffix, String operation, Class<T> type, Step<T> step) {
+        Function<Request, SourceRef> source = request -> source(request)
+                .withIntent(Intent.of(
+                        Intent.isDeclaredIn(request), request.query("strategy").orElse(null)));
+        return Intent.declareOn(post(suffix, operation, type, step, source))
+                .query(
+                        "strategy",
+                        "checked if the files will be released with it, which may repeat what a canary has stopped");
     }
 
     private static Reply toReply(Object result) {

@@ -117,17 +117,19 @@ public final class ApplyService {
             if (managed.source().equals(source.name()) && caller.rights().allows(Verb.READ, source.file(path)))
                 files.add(new ManagedPath(path, managed.origin()));
         }
+        EditProtection protection = readProtection(caller, source.environment());
         return new SourceState(
                 files,
                 tracked.stream().map(SourceChanges.Tracked::id).toList(),
-                readProtection(caller, source.environment()).listFiles().stream()
+                protection.listFiles().stream()
                         .filter(file -> caller.rights().allows(Verb.READ, file))
                         .map(file -> file.application() + "/" + file.cluster() + "/" + file.file())
                         .sorted()
                         .toList(),
                 store.one(source.commitKey(), ReadLevel.STALE)
                         .map(stored -> Records.read(stored.value(), AppliedCommit.class))
-                        .orElse(null));
+                        .orElse(null),
+                protection.hasStageStop() ? true : null);
     }
 
     /** Returns the source that manages a file, and the values that it must not overwrite. */
@@ -290,7 +292,8 @@ public final class ApplyService {
         if (request.message().length() > Release.MESSAGE_LENGTH_MAX / 2)
             throw FileRequests.invalid("message: too long");
         ReadLevel level = catchUp(source);
-        FilePreparer preparer = new FilePreparer(services, level, caller, source, request.from());
+        FilePreparer preparer =
+                new FilePreparer(services, level, caller, source.releasedBy(request.rollout()), request.from());
         preparer.findObsoleteRollouts(request.files());
         List<PreparedFile> prepared =
                 request.files().stream().map(preparer::prepareRetained).toList();
@@ -313,7 +316,7 @@ public final class ApplyService {
         endRollouts(caller, preparer.rollouts(), files);
         Delivered<SourceChange> submitted = files.isEmpty()
                 ? Delivered.atOnce(new SourceChange("", ChangeState.RELEASED.name(), "", false))
-                : changes.submit(caller, source, request, files, rules.approvals() > 0);
+                : changes.submit(caller, source, request, files, rules.approvals() > 0, preparer.isIntended());
         for (PreparedFile each : prepared) {
             if (!each.defersSettings(rules, releasesContent)) each.storeSettings(settings, caller, rules);
             preparer.endProtection(each);

@@ -96,7 +96,7 @@ final class FilePreparer {
         this.pins = services.pins;
         this.caller = caller;
         this.source = source;
-        this.protection = new EditProtection(reads, source.environment(), level, caller.rights());
+        this.protection = new EditProtection(reads, source.environment(), level, caller.rights(), source.intent());
         this.from = from == null ? source.environment() : FileRequests.name("from", from);
     }
 
@@ -106,6 +106,11 @@ final class FilePreparer {
         String message = String.valueOf(known.getMessage());
         String prefix = file + ": ";
         return message.startsWith(prefix) ? message.substring(prefix.length()) : message;
+    }
+
+    /** Returns whether the effect of the prepared files counts as intended. */
+    boolean isIntended() {
+        return protection.isIntended();
     }
 
     SourceRollouts rollouts() {

@@ -32,7 +32,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Creates the changes of a source and tracks them, so that a repeated run finds a waiting change. Thread-safe; blocks. */
 final class SourceChanges {
@@ -48,18 +47,22 @@ final class SourceChanges {
     /** The state of a change, and the key that tracks it. Omits the edits, which can be large. */
     record Tracked(Bytes key, String id, ChangeState state) {}
 
-    /** Finds or creates the change of these files, and takes it as far as its approvals allow. They cover the requested rollout. */
+    /** Finds or creates the change of these files, and takes it as far as its approvals allow. They cover the requested rollout and the intent. */
     Delivered<SourceChange> submit(
             Principal caller,
             SourceRef source,
             SourceChangeRequest request,
             List<PreparedFile> files,
-            boolean reviewed) {
+            boolean reviewed,
+            boolean intended) {
         StartRolloutRequest rollout = reviewed ? request.rollout() : null;
         String message = reviewed ? UnknownAuthors.addWarning(store, request.message()) : request.message();
         Bytes edits = Records.write(files.stream().map(PreparedFile::toEdit).toList());
-        String prefix = Digests.sha256(rollout == null ? edits : edits.concat(Records.write(rollout))) + "/";
-        List<Tracked> tracked = list(caller, source, prefix);
+        String digest = Digests.sha256(rollout == null ? edits : edits.concat(Records.write(rollout)));
+        String prefix = digest + (intended ? "-intended/" : "/");
+        // The run that releases an approved change need not repeat its intent.
+        List<Tracked> tracked = list(caller, source, reviewed && !intended ? digest : prefix);
+        ChangeRequest header = new ChangeRequest(message, null, rollout, null, null, intended);
         List<Optional<Change>> matches = tracked.stream()
                 .map(each -> {
                     Optional<Change> found = read(source, each.id, ReadLevel.STALE);
@@ -70,7 +73,7 @@ final class SourceChanges {
                 .flatMap(Optional::stream)
                 .filter(each -> !(reviewed && wasApprovedWithoutReview(each)))
                 .max(Comparator.comparingLong(Change::createdMillis))
-                .orElseGet(() -> create(caller, source, prefix, message, files, rollout, listAuthors(request)));
+                .orElseGet(() -> create(caller, source, prefix, header, files, listAuthors(request)));
         Change change = newest.state() == ChangeState.DRAFT
                 ? changes.submit(caller, source.environment(), newest.id())
                 : newest;
@@ -142,9 +145,8 @@ final class SourceChanges {
             Principal caller,
             SourceRef source,
             String prefix,
-            String message,
+            ChangeRequest header,
             List<PreparedFile> files,
-            @Nullable StartRolloutRequest rollout,
             List<String> authors) {
         List<ManualEdits.Found> edits =
                 files.stream().map(each -> ManualEdits.find(store, each)).toList();
@@ -157,7 +159,13 @@ final class SourceChanges {
         Change change = changes.createWithCoauthors(
                 caller,
                 source.environment(),
-                new ChangeRequest(addWarnings(message, files, edits), null, rollout, null, null),
+                new ChangeRequest(
+                        addWarnings(ApiValues.orEmpty(header.message()), files, edits),
+                        null,
+                        header.rollout(),
+                        null,
+                        null,
+                        header.intended()),
                 texts,
                 authors);
         List<Operation> records = planOwnership(caller, source, files, edits, change.id());

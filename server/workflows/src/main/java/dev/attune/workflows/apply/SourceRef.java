@@ -1,19 +1,35 @@
 package dev.attune.workflows.apply;
 
 import dev.attune.api.apply.DesiredFile;
+import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.files.FileRequests;
+import dev.attune.services.pipeline.Intent;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** One source of one environment. */
-public record SourceRef(String environment, String name) {
+/** One source of one environment, and what a request says about the effect of its files. */
+public record SourceRef(String environment, String name, Intent intent) {
+    public SourceRef(String environment, String name) {
+        this(environment, name, Intent.NONE);
+    }
+
     public SourceRef {
         Names.require("environment", environment);
         Names.require("source", name);
+    }
+
+    /** Returns the source with the intent that follows from its rollout, which is null for the default. */
+    SourceRef releasedBy(@Nullable StartRolloutRequest rollout) {
+        return rollout == null ? this : withIntent(Intent.of(intent == Intent.DECLARED, rollout.strategy()));
+    }
+
+    SourceRef withIntent(Intent other) {
+        return new SourceRef(environment, name, other);
     }
 
     /** Returns the file at {@code application/cluster/file}, or fails with {@code INVALID_ARGUMENT}. */

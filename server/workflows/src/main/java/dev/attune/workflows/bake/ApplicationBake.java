@@ -1,5 +1,6 @@
 package dev.attune.workflows.bake;
 
+import dev.attune.api.rollouts.IntentAdvice;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.config.instance.CrashReport;
 import dev.attune.config.instance.InstanceScope;
@@ -137,7 +138,7 @@ final class ApplicationBake {
     }
 
     private Excuse readExcuse(TracedWrite write) {
-        Excuse excuse = Excuse.NONE;
+        Excuse excuse = write.isIntended() ? Excuse.INTENDED : Excuse.NONE;
         return inherited != null && inherited.hasRepair(write.revision()) ? excuse.inIncident() : excuse;
     }
 
@@ -179,7 +180,8 @@ final class ApplicationBake {
         }
         bake.finding()
                 .filter(found -> reporter.isNew(found) && !found.outlastsUndo())
-                .ifPresent(found -> reporter.setRemark((describeRepair(found) + react(view, found, nowMillis)).strip()));
+                .ifPresent(
+                        found -> reporter.setRemark((describeRepair(found) + react(view, found, nowMillis)).strip()));
     }
 
     private String describeRepair(Bake.Finding found) {
@@ -232,7 +234,7 @@ final class ApplicationBake {
             if (bake.suspectWrites()) return react(view, bake.finding().orElseThrow(), nowMillis);
             objection = Optional.of("the tuning step could not be taken back");
         } else {
-            objection = undo(view, found.harm(), deployment.isPresent(), reason);
+            objection = undo(view, deployment.isPresent(), reason);
         }
         return objection
                 .map(each ->
@@ -241,12 +243,17 @@ final class ApplicationBake {
     }
 
     /** Returns why nothing was undone. */
-    private Optional<String> undo(StoreView view, Harm harm, boolean deployed, String reason) {
+    private Optional<String> undo(StoreView view, boolean deployed, String reason) {
         UndoChoice choice = bake.chooseUndo();
         if (choice.write().isEmpty()) return Optional.of(choice.objection());
         TracedWrite write = Objects.requireNonNull(writes.get(choice.write().getAsLong()));
-        return AutomaticUndo.findObjection(view, harm, write, deployed)
+        Optional<String> objection = AutomaticUndo.findObjection(view, write, deployed)
                 .or(() -> context.undo().run(write, reason));
+        if (objection.isEmpty()) {
+            AutomaticUndo.limitStops(view, write, application.application());
+            if (bake.mayBeIntended()) reporter.offerRepetition(write.revision());
+        }
+        return objection;
     }
 
     /** Anybody who may report can claim harm. That alone must not undo the files of other applications. */
@@ -313,6 +320,10 @@ final class ApplicationBake {
     private void storeResult(StoreView view, long write, BakeVerdict verdict) {
         TracedWrite reaction = verdict.result() == BakeVerdict.Result.BAKING ? null : reactions.get(write);
         BakeVerdict shown = reaction == null ? verdict : verdict.withRemark(describeReaction(view, reaction));
+        if (verdict.result() == BakeVerdict.Result.WORSE && reporter.offersRepetition(write))
+            shown = new BakeVerdict(
+                    shown.result(),
+                    IntentAdvice.append(shown.detail(), IntentAdvice.repeatWrite(application.environment(), write)));
         context.store()
                 .accept(new BakeRecord(application.application(), shown, untilMillis.getOrDefault(write, 0L))
                         .store(write));
@@ -334,7 +345,8 @@ final class ApplicationBake {
                 && before.writes().containsAll(writes.keySet())
                 && before.pastRepairs().containsAll(pastUndos)
                 && (deployment.isEmpty() || !before.deployment().isEmpty())) return;
-        stored = new BakeCheckpoint(bake.summarizeReference(), List.copyOf(writes.keySet()), pastUndos, bake.listRepairs(), deployment);
+        stored = new BakeCheckpoint(
+                bake.summarizeReference(), List.copyOf(writes.keySet()), pastUndos, bake.listRepairs(), deployment);
         context.store().accept(stored.store(application));
     }
 

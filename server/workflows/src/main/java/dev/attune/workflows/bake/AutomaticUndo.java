@@ -4,29 +4,23 @@ import dev.attune.access.Principal;
 import dev.attune.access.Role;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteResult;
-import dev.attune.config.release.FileKeys;
-import dev.attune.config.release.StoredRelease;
 import dev.attune.config.settings.WriteStrategy;
-import dev.attune.health.bake.Harm;
 import dev.attune.model.AttuneException;
-import dev.attune.model.config.Release;
-import dev.attune.model.config.ReleaseKind;
 import dev.attune.services.autopilot.Decided;
 import dev.attune.services.autopilot.TuningSteps;
 import dev.attune.services.changes.WriteUndoer;
 import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.pipeline.OwnStops;
 import dev.attune.workflows.history.TracedWrite;
 import dev.attune.workflows.history.UndoService;
 import dev.attune.workflows.history.WriteSelector;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Undoes a write or a tuning step after which an application is clearly worse, as a person would, and only if nothing speaks against it. Thread-safe; blocks. */
 final class AutomaticUndo {
-    /** No user or token can have a name with a colon. */
-    static final String AUTHOR = "attune:bake-time";
+    static final String AUTHOR = OwnStops.UNDO_AUTHOR;
 
     private static final Logger LOG = LoggerFactory.getLogger(AutomaticUndo.class);
     private static final Principal CALLER = new Principal(AUTHOR, Optional.of(Role.ADMIN), "");
@@ -40,7 +34,7 @@ final class AutomaticUndo {
     }
 
     /** Returns why a write must not be undone automatically, although the traffic calls for that. */
-    static Optional<String> findObjection(StoreView view, Harm harm, TracedWrite write, boolean deployed) {
+    static Optional<String> findObjection(StoreView view, TracedWrite write, boolean deployed) {
         if (deployed) return Optional.of("a deployment may be the cause");
         if (write.isUndo(view)) return Optional.of("the write is itself an undo");
         if (write.isEmergency()) return Optional.of("the write is an emergency release");
@@ -48,28 +42,7 @@ final class AutomaticUndo {
             return Optional.of("the write is still in progress");
         if (!isUndoable(write)) return Optional.of("the write is a restart or a canary rule");
         if (write.mayChangeSecret(view)) return Optional.of("the write changed a secret");
-        if (harm.mayBeIntended() && write.files().stream().anyMatch(each -> repeatsStopped(view, each)))
-            return Optional.of("the write repeats one that was stopped, so this may be intended");
         return Optional.empty();
-    }
-
-    /** Returns whether an edit has the content of a release just before it that was rolled back or undone. */
-    private static boolean repeatsStopped(StoreView view, WriteRecord.Edit edit) {
-        Optional<String> content = readRelease(view, edit, edit.after()).map(Release::sha256);
-        boolean followsUndo = readRelease(view, edit, edit.before())
-                .filter(each -> each.kind() == ReleaseKind.ROLLBACK)
-                .isPresent();
-        return content.isPresent()
-                && LongStream.range(followsUndo ? edit.before() - 1 : edit.before() + 1, edit.after())
-                        .anyMatch(number -> readRelease(view, edit, number)
-                                .map(Release::sha256)
-                                .equals(content));
-    }
-
-    private static Optional<Release> readRelease(StoreView view, WriteRecord.Edit edit, long number) {
-        if (number < 1) return Optional.empty();
-        return view.get(FileKeys.release(edit.file(), number))
-                .map(stored -> StoredRelease.decode(stored).release());
     }
 
     static boolean isUndoable(TracedWrite write) {
@@ -107,6 +80,13 @@ final class AutomaticUndo {
         return findDecision(view, step)
                 .filter(each -> tuning.takeBack(CALLER, each, reason))
                 .isPresent();
+    }
+
+    /** Lets pipelines repeat the edits of an undone write that the harmed application does not use. */
+    static void limitStops(StoreView view, TracedWrite write, String application) {
+        FileUsers users = new FileUsers(view, write.environment());
+        for (WriteRecord.Edit each : write.readEdits(view))
+            if (!users.uses(application, each.file())) OwnStops.forgetUndo(view.store(), each.file(), each.after());
     }
 
     /** Undoes a write without a vote, because harmed instances may not respond. Returns why that failed. */

@@ -33,6 +33,7 @@ final class HarmReporter {
     private final BakeContext context;
     private final Steps steps;
     private final Set<Long> revertedSteps = new HashSet<>();
+    private final Set<Long> repeatable = new HashSet<>();
     private @Nullable HarmReport report;
     private String remark = "";
     private boolean hasNewUndo;
@@ -47,6 +48,7 @@ final class HarmReporter {
     void adopt(HarmReport open) {
         report = open;
         remark = open.remark();
+        open.suspects().stream().filter(Suspect::mayBeIntended).forEach(each -> repeatable.add(each.write()));
     }
 
     /** Sets what a reader of the report should know. */
@@ -62,6 +64,15 @@ final class HarmReporter {
     /** Notes a tuning step that was taken back, which the history does not record as an undo. */
     void noteRevert(long step) {
         revertedSteps.add(step);
+    }
+
+    /** Notes a write that was undone automatically for harm that may be intended. */
+    void offerRepetition(long write) {
+        repeatable.add(write);
+    }
+
+    boolean offersRepetition(long write) {
+        return repeatable.contains(write);
     }
 
     /** Returns whether the report lacks this finding. */
@@ -124,7 +135,8 @@ final class HarmReporter {
                 AutomaticUndo.isUndoable(write),
                 revertedSteps.contains(write.revision())
                         ? AutomaticUndo.AUTHOR
-                        : write.findUndoer(view).orElse(""));
+                        : write.findUndoer(view).orElse(""),
+                repeatable.contains(write.revision()));
     }
 
     private List<HarmList.Point> draw(long nowMillis) {
@@ -157,6 +169,7 @@ final class HarmReporter {
                     true));
         report = null;
         revertedSteps.clear();
+        repeatable.clear();
     }
 
     private void store(HarmReport next) {

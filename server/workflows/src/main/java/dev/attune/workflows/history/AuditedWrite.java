@@ -40,6 +40,7 @@ record AuditedWrite(
         String change,
         long rollout,
         boolean emergency,
+        boolean intended,
         @Nullable String refusal,
         boolean mayBeOpen,
         List<Edit> files) {
@@ -84,6 +85,7 @@ record AuditedWrite(
                 change,
                 write.rollout(),
                 find(records, "file.emergency").isPresent(),
+                find(records, "file.intended").isPresent(),
                 refusal,
                 write.awaited(),
                 followRollout(view, environment, write.rollout(), files)));
@@ -186,6 +188,6 @@ record AuditedWrite(
 
     AuditedWrite withFiles(List<Edit> selected) {
         return new AuditedWrite(
-                revision, timeMillis, who, message, change, rollout, emergency, refusal, mayBeOpen, selected);
+                revision, timeMillis, who, message, change, rollout, emergency, intended, refusal, mayBeOpen, selected);
     }
 }

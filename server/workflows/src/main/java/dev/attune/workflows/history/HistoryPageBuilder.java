@@ -213,6 +213,7 @@ final class HistoryPageBuilder {
                 change.filter(each -> !each.author().equals(write.who())).isPresent() ? write.who() : null,
                 ApiValues.positiveOrNull(row.result.rollout()),
                 write.emergency() ? true : null,
+                write.intended() ? true : null,
                 row.steps > 1 ? row.steps : null,
                 row.steps > 1 ? ApiValues.time(row.sinceMillis) : null);
         return new HistoryPage.Write(

@@ -58,6 +58,11 @@ public final class TracedWrite {
         return write.files().stream().allMatch(each -> each.action() == Action.TUNING);
     }
 
+    /** Returns its edits, with the numbers of their releases if they are retained. */
+    public List<Edit> readEdits(StoreView view) {
+        return complete(view).files();
+    }
+
     /** Returns its first edit, with the numbers of its releases if they are retained. */
     public Edit readFirstEdit(StoreView view) {
         return EditComparison.complete(view, write.files().get(0), write.revision());
@@ -74,6 +79,11 @@ public final class TracedWrite {
 
     public boolean isEmergency() {
         return write.emergency();
+    }
+
+    /** Returns whether its author has said that its effect is intended. */
+    public boolean isIntended() {
+        return write.intended();
     }
 
     /** Returns the author of its change request, or else its caller. */

@@ -40,13 +40,17 @@ final class WriteFinder {
     }
 
     UndoTarget findAt(long revision) {
-        return toTarget(scan(environment, Math.min(revision, view.revision()) + 1, 0)
+        return toTarget(readAt(revision));
+    }
+
+    AuditedWrite readAt(long revision) {
+        return scan(environment, Math.min(revision, view.revision()) + 1, 0)
                 .findFirst()
                 .filter(each -> each.revision() == revision)
                 .orElseThrow(() -> new AttuneException(
                         ErrorCode.NOT_FOUND,
                         "There is no write " + revision + " in " + environment
-                                + ". To list the writes, run: attune history " + environment)));
+                                + ". To list the writes, run: attune history " + environment));
     }
 
     /** Returns the selected write of a file that took effect or was stopped last. Tuning and restarts do not count. */

@@ -130,7 +130,7 @@ final class PromotionReleaser {
                     && (change.state() == ChangeState.RELEASING || !mayWithdraw(caller, plan.scope(), change)))
                 continue;
             if (change != null && change.state().isOpen()) {
-                if (change.state() != ChangeState.DRAFT && each.value().equals(identify(plan, request))) {
+                if (change.state() != ChangeState.DRAFT && isSame(each.value(), change, plan, request)) {
                     same = change;
                     continue;
                 }
@@ -165,8 +165,17 @@ final class PromotionReleaser {
         return SystemKeys.of("promote/source/" + scope.to() + "/" + scope.from() + "/" + id);
     }
 
-    private static Bytes identify(PromotionPlan plan, PromoteRequest request) {
-        Bytes digest = Bytes.utf8(plan.digest() + ApiValues.orEmpty(request.releaseAt()));
+    /** The run that releases a reviewed change need not repeat its intent. */
+    private static boolean isSame(Bytes identity, Change change, PromotionPlan plan, PromoteRequest request) {
+        boolean reviewed =
+                change.state() == ChangeState.REVIEW || !change.approvers().isEmpty();
+        return identity.equals(identify(plan, request, Boolean.TRUE.equals(request.intended())))
+                || (reviewed && identity.equals(identify(plan, request, true)));
+    }
+
+    private static Bytes identify(PromotionPlan plan, PromoteRequest request, boolean intended) {
+        Bytes digest =
+                Bytes.utf8(plan.digest() + ApiValues.orEmpty(request.releaseAt()) + (intended ? " intended" : ""));
         StartRolloutRequest rollout = findRequested(request);
         return rollout == null ? digest : Bytes.utf8(Digests.sha256(digest.concat(Records.write(rollout))));
     }
@@ -205,7 +214,9 @@ final class PromotionReleaser {
             Principal caller, PromotionPlan plan, PromoteRequest request, @Nullable StartRolloutRequest rollout) {
         String id = create(caller, plan, request, rollout);
         write(
-                Operation.Put.of(trackingKey(plan.scope(), request, id), identify(plan, request)),
+                Operation.Put.of(
+                        trackingKey(plan.scope(), request, id),
+                        identify(plan, request, Boolean.TRUE.equals(request.intended()))),
                 Operation.Put.of(sourceKey(plan.scope(), id), Bytes.EMPTY));
         return changes.submit(caller, plan.scope().to(), id);
     }
@@ -221,7 +232,8 @@ final class PromotionReleaser {
         }
         String message = plan.describe(ApiValues.orEmpty(request.message()));
         if (readRules(caller, plan).approvals() > 0) message = UnknownAuthors.addWarning(store, message);
-        ChangeRequest header = new ChangeRequest(message, null, rollout, request.releaseAt(), request.reviewers());
+        ChangeRequest header =
+                new ChangeRequest(message, null, rollout, request.releaseAt(), request.reviewers(), request.intended());
         return changes.createWithCoauthors(caller, plan.scope().to(), header, texts, plan.authors())
                 .id();
     }

@@ -39,6 +39,7 @@ import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DryRuns;
 import dev.attune.services.pipeline.EditProtection;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.Intent;
 import dev.attune.services.pipeline.SecretAliases;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.publish.FileServices;
@@ -135,7 +136,8 @@ public final class PromotionService {
                 file -> !"draft".equals(request.mode()) && mayPromote(caller, scope, file),
                 rollout -> compareWith(caller, scope, request, rollout));
         if (releases(request)) earlier.stopObsolete(caller);
-        EditProtection protection = new EditProtection(store, environment, ReadLevel.LINEARIZABLE, caller.rights());
+        EditProtection protection =
+                new EditProtection(store, environment, ReadLevel.LINEARIZABLE, caller.rights(), readIntent(request));
         PromotionPlan plan = plan(
                 caller, scope, request, write -> protection.check(write, orEmpty(request.undoEmergency())), earlier);
         if ("dry-run".equals(request.mode())) return execute(caller, plan, request);
@@ -163,6 +165,12 @@ public final class PromotionService {
                     source.map(view -> view.release().text()).orElse(null),
                     SecretAliases.NONE));
         }
+    }
+
+    private static Intent readIntent(PromoteRequest request) {
+        return Intent.of(
+                Boolean.TRUE.equals(request.intended()),
+                request.rollout() == null ? null : request.rollout().strategy());
     }
 
     private static boolean releases(PromoteRequest request) {

@@ -59,6 +59,7 @@ import dev.attune.services.settings.SettingsService;
 import dev.attune.signals.series.Steps;
 import dev.attune.workflows.history.HistoryQuery;
 import dev.attune.workflows.history.HistoryService;
+import dev.attune.workflows.history.RepeatService;
 import dev.attune.workflows.history.UndoService;
 import dev.attune.workflows.history.WriteFeed;
 import dev.attune.workflows.history.WriteLabels;
@@ -115,6 +116,8 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
     final PublishService files;
     final SettingsService settings = new SettingsService(store, audit);
     final UndoService undo;
+    final ChangeService changes;
+    final RepeatService repeat;
 
     private final Map<String, TrafficLog> logs = new HashMap<>();
     private final Map<Long, Runnable> stepReverts = new HashMap<>();
@@ -137,13 +140,9 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
                 InstanceDirectory.ofSingleNode(keyspace, clock),
                 audit,
                 GuardCheck.NONE);
-        undo = new UndoService(
-                store,
-                pipeline,
-                new ChangeService(store, pipeline, rollouts.service(), audit, clock),
-                rollouts.rollouts(),
-                audit,
-                index);
+        changes = new ChangeService(store, pipeline, rollouts.service(), audit, clock);
+        repeat = new RepeatService(store, pipeline, changes, rollouts.rollouts(), index);
+        undo = new UndoService(store, pipeline, changes, rollouts.rollouts(), audit, index);
         runner = createRunner();
         files.publish(ADA, ORDERS, Bytes.utf8("status=200\nother=1\n"), WHY);
     }

@@ -107,18 +107,6 @@ final class BakeRunnerTest {
     }
 
     @Test
-    void redirectThatIsRepeatedAfterItsUndo_stays_andTheUndoHasNotFailed() {
-        leader.protect();
-        leader.set(ADA, "status", "302");
-        leader.pass(90);
-        long repeated = leader.set(ADA, "status", "302");
-        leader.pass(400);
-
-        assertThat(leader.readWrite(repeated).undone()).isNull();
-        assertThat(listEventStates()).containsExactly("undone");
-    }
-
-    @Test
     void totalFailure_isNamedWithin90Seconds_untilItsUndoHasHelped() {
         long write = leader.set(ADA, "status", "500");
         leader.pass(90);

@@ -53,6 +53,8 @@ import dev.attune.services.settings.SettingsService;
 import dev.attune.workflows.apply.ApplyRoutes;
 import dev.attune.workflows.apply.ApplyService;
 import dev.attune.workflows.history.HistoryService;
+import dev.attune.workflows.history.RepeatRoutes;
+import dev.attune.workflows.history.RepeatService;
 import dev.attune.workflows.history.UndoRoutes;
 import dev.attune.workflows.history.UndoService;
 import dev.attune.workflows.history.WriteLabels;
@@ -146,6 +148,8 @@ final class InMemoryNode {
         new ChangeRoutes(changes).mount(routes);
         new TimeRollbackRoutes(new TimeRollbackService(store, files.pipeline(), changes, audit)).mount(routes);
         new UndoRoutes(new UndoService(store, files.pipeline(), changes, parts.rollouts(), audit, auditIndex))
+                .mount(routes);
+        new RepeatRoutes(new RepeatService(store, files.pipeline(), changes, parts.rollouts(), auditIndex))
                 .mount(routes);
         new ApplyRoutes(new ApplyService(
                         keyspace,

@@ -7,6 +7,7 @@ import dev.attune.cli.command.support.EmergencyOption;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
+import dev.attune.cli.command.support.IntendedOption;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.StrategyOption;
 import dev.attune.model.config.Coordinate;
@@ -24,6 +25,9 @@ public final class DeleteCommand extends BaseCommand {
     MessageOption message = new MessageOption();
 
     @Mixin
+    IntendedOption intended = new IntendedOption();
+
+    @Mixin
     StrategyOption strategy = new StrategyOption();
 
     @Option(
@@ -39,7 +43,8 @@ public final class DeleteCommand extends BaseCommand {
     public Integer call() {
         Coordinate file = argument.file();
         ApiClient client = context.client();
-        JsonNode answer = new FileApi(client, strategy, emergency::addTo).delete(file, message.text(), force);
+        JsonNode answer = new FileApi(client, strategy, path -> emergency.addTo(intended.addTo(path)))
+                .delete(file, message.text(), force);
         context.answer(answer, () -> "deleted " + FileAddress.show(file));
         client.describeDelivery().ifPresent(context.terminal()::say);
         return 0;

@@ -15,6 +15,7 @@ import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.InputReader;
+import dev.attune.cli.command.support.IntendedOption;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.StrategyOption;
 import dev.attune.cli.output.ApiResponse;
@@ -51,6 +52,9 @@ public final class EditCommand extends BaseCommand {
 
     @Mixin
     MessageOption message = new MessageOption();
+
+    @Mixin
+    IntendedOption intended = new IntendedOption();
 
     @Mixin
     StrategyOption strategy = new StrategyOption();
@@ -118,8 +122,9 @@ public final class EditCommand extends BaseCommand {
                                 .body()
                                 .approvals()
                         == 0) {
-            ApiResponse<PublishResponse> released =
-                    new FileApi(client, strategy, emergency::addTo).put(file, edited, message.text(), base);
+            ApiResponse<PublishResponse> released = new FileApi(
+                            client, strategy, path -> emergency.addTo(intended.addTo(path)))
+                    .put(file, edited, message.text(), base);
             context.answer(
                     released,
                     body -> "released " + FileAddress.show(file) + " as release "
@@ -131,7 +136,10 @@ public final class EditCommand extends BaseCommand {
         EncodedContent content = EncodedContent.of(edited);
         var edit = new ChangeRequest.Edit(
                 file.application(), file.cluster(), file.file(), base, content.text(), content.base64());
-        ChangeSubmitter.submit(context, file.environment(), new ChangeRequest(message.text(), List.of(edit)));
+        ChangeSubmitter.submit(
+                context,
+                file.environment(),
+                new ChangeRequest(message.text(), List.of(edit)).withIntent(intended.isGiven()));
         return 0;
     }
 }

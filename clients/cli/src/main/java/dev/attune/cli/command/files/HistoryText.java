@@ -107,6 +107,7 @@ final class HistoryText {
         HistoryPage.Origin origin = write.origin();
         List<String> parts = new ArrayList<>();
         if (origin.emergency() != null) parts.add("emergency");
+        if (origin.intended() != null) parts.add("intended");
         if (origin.change() != null) parts.add("change " + origin.change());
         if (origin.approvers() != null) parts.add("approved by " + String.join(" and ", origin.approvers()));
         if (origin.releasedBy() != null) parts.add("released by " + origin.releasedBy());

@@ -10,6 +10,7 @@ import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.InputReader;
+import dev.attune.cli.command.support.IntendedOption;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.StrategyOption;
 import dev.attune.cli.output.ApiResponse;
@@ -79,6 +80,9 @@ public final class ImportCommand extends BaseCommand implements CreatesNames {
     MessageOption message = new MessageOption();
 
     @Mixin
+    IntendedOption intended = new IntendedOption();
+
+    @Mixin
     StrategyOption strategy = new StrategyOption();
 
     @Option(names = "--dry-run", description = "Print what would be released, and change nothing.")
@@ -94,7 +98,7 @@ public final class ImportCommand extends BaseCommand implements CreatesNames {
                     context.terminal().print("# " + FileAddress.show(file) + "\n" + TextFile.shown(Bytes.wrap(text))));
             return 0;
         }
-        var api = new FileApi(context.client(), strategy);
+        var api = new FileApi(context.client(), strategy, intended::addTo);
         release(api, prepare(api, files));
         return 0;
     }

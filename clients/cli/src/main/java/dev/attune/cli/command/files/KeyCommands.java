@@ -14,6 +14,7 @@ import dev.attune.cli.command.support.ExposedReleaseOffer;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.InputReader;
+import dev.attune.cli.command.support.IntendedOption;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.StrategyOption;
 import dev.attune.cli.command.support.SubmitOption;
@@ -100,6 +101,9 @@ public final class KeyCommands {
         MessageOption message = new MessageOption();
 
         @Mixin
+        IntendedOption intended = new IntendedOption();
+
+        @Mixin
         StrategyOption strategy = new StrategyOption();
 
         @Mixin
@@ -142,7 +146,7 @@ public final class KeyCommands {
                     .addTo(path(file, key, message.text(), profile))
                     .query("type", type == null ? null : type.word())
                     .query("strategy", strategy.word());
-            int exit = send(context, file, ApiRequest.raw("PUT", overlays.addTo(path), body), overlays);
+            int exit = send(context, file, ApiRequest.raw("PUT", overlays.addTo(intended.addTo(path)), body), overlays);
             DottedNameNote.print(context, file, key);
             if (secret || given.contains(SecretSyntax.MARK)) ExposedReleaseOffer.print(context, file);
             return exit;
@@ -206,6 +210,9 @@ public final class KeyCommands {
         MessageOption message = new MessageOption();
 
         @Mixin
+        IntendedOption intended = new IntendedOption();
+
+        @Mixin
         StrategyOption strategy = new StrategyOption();
 
         @Mixin
@@ -237,7 +244,11 @@ public final class KeyCommands {
                         context, file, message, strategy, edits -> overlays.toEdits(edits, file, edit));
             }
             ApiPath path = path(file, key, message.text(), profile).query("strategy", strategy.word());
-            return send(context, file, ApiRequest.of("DELETE", overlays.addTo(emergency.addTo(path))), overlays);
+            return send(
+                    context,
+                    file,
+                    ApiRequest.of("DELETE", overlays.addTo(emergency.addTo(intended.addTo(path)))),
+                    overlays);
         }
     }
 }

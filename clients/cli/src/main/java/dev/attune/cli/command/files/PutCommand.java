@@ -10,6 +10,7 @@ import dev.attune.cli.command.support.ExposedReleaseOffer;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
+import dev.attune.cli.command.support.IntendedOption;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.OverlayNote;
 import dev.attune.cli.command.support.RuleReport;
@@ -50,6 +51,9 @@ public final class PutCommand extends BaseCommand implements CreatesNames {
 
     @Mixin
     MessageOption message = new MessageOption();
+
+    @Mixin
+    IntendedOption intended = new IntendedOption();
 
     @Mixin
     StrategyOption strategy = new StrategyOption();
@@ -96,7 +100,7 @@ public final class PutCommand extends BaseCommand implements CreatesNames {
         if (request.isGiven())
             return request.submit(context, file, message, strategy, edits -> edits.put(file, content));
         ApiClient client = context.client();
-        var api = new FileApi(client, strategy, exemptions::addTo);
+        var api = new FileApi(client, strategy, path -> exemptions.addTo(intended.addTo(path)));
         ApiResponse<PublishResponse> release = api.put(file, content, message.text(), base, format);
         context.answer(
                 release.json(),

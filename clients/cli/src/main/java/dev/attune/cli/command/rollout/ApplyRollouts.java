@@ -45,6 +45,11 @@ public final class ApplyRollouts {
         return options.strategy == RolloutOptions.Strategy.immediate;
     }
 
+    /** Returns whether the options name the strategy {@code checked}. */
+    public boolean isChecked() {
+        return options.strategy == RolloutOptions.Strategy.checked;
+    }
+
     /** Makes the plan of a release. */
     @FunctionalInterface
     public interface Planning {

@@ -18,6 +18,7 @@ import dev.attune.cli.command.support.EncodedContent;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
+import dev.attune.cli.command.support.IntendedOption;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.output.Table;
 import dev.attune.model.AttuneException;
@@ -58,7 +59,8 @@ public final class CanaryCommands {
             Coordinate file,
             ChangeRequest.Canary canary,
             @Nullable EncodedContent given,
-            String message) {
+            String message,
+            IntendedOption intended) {
         GrayRuleList rules = context.client()
                 .get(ApiPath.file(file).resolve("gray"), GrayRuleList.class)
                 .body();
@@ -83,7 +85,8 @@ public final class CanaryCommands {
                 canary,
                 null,
                 null);
-        ChangeSubmitter.submit(context, file.environment(), new ChangeRequest(message, List.of(edit)));
+        ChangeSubmitter.submit(
+                context, file.environment(), new ChangeRequest(message, List.of(edit)).withIntent(intended.isGiven()));
     }
 
     @Command(description = "Release a canary version of a file to selected instances.")
@@ -142,6 +145,9 @@ public final class CanaryCommands {
         MessageOption message = new MessageOption();
 
         @Mixin
+        IntendedOption intended = new IntendedOption();
+
+        @Mixin
         EmergencyOption emergency = new EmergencyOption();
 
         @Override
@@ -158,10 +164,13 @@ public final class CanaryCommands {
                         argument.file(),
                         new ChangeRequest.Canary(rule, audience),
                         source == null ? null : content,
-                        message.text());
+                        message.text(),
+                        intended);
                 return 0;
             }
-            ApiPath path = emergency.addTo(path(argument.file(), rule)).queryUnlessEmpty("message", message.text());
+            ApiPath path = emergency
+                    .addTo(intended.addTo(path(argument.file(), rule)))
+                    .queryUnlessEmpty("message", message.text());
             var body = new GrayRuleRequest(
                     content.text(), applications, addresses, labels, percent, position, content.base64());
             var done = context.client().call(ApiRequest.json("PUT", path, body), PublishResponse.class);
@@ -222,16 +231,19 @@ public final class CanaryCommands {
         MessageOption message = new MessageOption();
 
         @Mixin
+        IntendedOption intended = new IntendedOption();
+
+        @Mixin
         EmergencyOption emergency = new EmergencyOption();
 
         @Override
         public Integer call() {
             if (submit) {
-                submit(context, argument.file(), new ChangeRequest.Canary(rule, null), null, message.text());
+                submit(context, argument.file(), new ChangeRequest.Canary(rule, null), null, message.text(), intended);
                 return 0;
             }
             ApiPath path = emergency
-                    .addTo(path(argument.file(), rule).resolve("promote"))
+                    .addTo(intended.addTo(path(argument.file(), rule).resolve("promote")))
                     .flag("force", force)
                     .queryUnlessEmpty("message", message.text());
             ApiClient client = context.client();

@@ -25,6 +25,7 @@ import dev.attune.cli.command.support.EmptyPipeCheck;
 import dev.attune.cli.command.support.FailedRelease;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
+import dev.attune.cli.command.support.IntendedOption;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.PagedList;
 import dev.attune.cli.command.support.RollbackOptions;
@@ -75,6 +76,15 @@ public final class ChangeCommands {
         change.addSubcommand("release", new Release());
         change.addSubcommand("schedule", new Schedule());
         return change;
+    }
+
+    /** Releases an approved change as {@code attune change release} does without options, and returns the exit code. */
+    static int release(CommandContext context, String environment, String id) throws IOException, InterruptedException {
+        Release command = new Release();
+        BaseCommand.bind(new CommandLine(command), context);
+        command.environment = environment;
+        command.id = id;
+        return command.call();
     }
 
     private static CommandLine stepCommand(String step) {
@@ -130,7 +140,7 @@ public final class ChangeCommands {
 
     @Command(
             description =
-                    "Draft a change request for one or more files. The files are validated immediately. Approvals also cover the rollout options and --at.")
+                    "Draft a change request for one or more files. The files are validated immediately. Approvals also cover the rollout options, --at and --intended.")
     static final class Create extends BaseCommand {
         @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
         String environment = "";
@@ -166,6 +176,9 @@ public final class ChangeCommands {
         @Nullable String at;
 
         @Mixin
+        IntendedOption intended = new IntendedOption();
+
+        @Mixin
         RolloutOptions how = new RolloutOptions();
 
         @Mixin
@@ -190,7 +203,13 @@ public final class ChangeCommands {
             for (String delete : deletes) edits.add(editor.replace(parseFile(delete), null));
             StartRolloutRequest rollout = how.checkGiven(context) ? how.body(context, "", List.of()) : null;
             var body = new ChangeRequest(
-                    message.text(), edits, rollout, TimeArguments.of(context).readSchedule("--at", at), null);
+                            message.text(),
+                            edits,
+                            rollout,
+                            TimeArguments.of(context).readSchedule("--at", at),
+                            null,
+                            null)
+                    .withIntent(intended.isGiven());
             if (submit) {
                 ChangeSubmitter.submit(context, environment, body);
                 return 0;
@@ -276,6 +295,9 @@ public final class ChangeCommands {
                             .append('\n');
                 if (details.reviewers() != null)
                     out.append("requested reviewers " + String.join(", ", details.reviewers()) + "\n");
+                if (details.intended() != null)
+                    out.append(
+                            "the effect is intended: no canary, and no undo for 503 or 4xx responses, redirects, slowness or unreadiness\n");
                 if (details.releaseAt() != null)
                     out.append("requested time " + TimeFormatter.show(details.releaseAt()) + "\n");
                 if (details.rollout() != null)
@@ -429,6 +451,9 @@ public final class ChangeCommands {
         RolloutOptions how = new RolloutOptions();
 
         @Mixin
+        IntendedOption intended = new IntendedOption();
+
+        @Mixin
         EmergencyOption emergency = new EmergencyOption();
 
         @Mixin
@@ -441,7 +466,9 @@ public final class ChangeCommands {
             if (emergency.isGiven() && how.given(context))
                 throw new IllegalArgumentException("--emergency takes no rollout options");
             if (!how.checkGiven(context)) {
-                ApiPath release = emergency.addTo(path.resolve("release")).queryUnlessEmpty("message", message.text());
+                ApiPath release = emergency
+                        .addTo(intended.addTo(path.resolve("release")))
+                        .queryUnlessEmpty("message", message.text());
                 ApiResponse<ChangeInfo> change = client.call(ApiRequest.of("POST", release), ChangeInfo.class);
                 if (how.wait
                         && client.delivery().isEmpty()
@@ -458,7 +485,8 @@ public final class ChangeCommands {
                             how.body(context, "", List.of()),
                             () -> listEdits(client.get(path, ChangeInfo.class).body()),
                             body -> client.call(
-                                    ApiRequest.json("POST", path.resolve("rollout"), body), RolloutInfo.class));
+                                    ApiRequest.json("POST", intended.addTo(path.resolve("rollout")), body),
+                                    RolloutInfo.class));
             return how.started(context, client, environment, started);
         }
 

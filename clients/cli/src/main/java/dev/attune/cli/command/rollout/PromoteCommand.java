@@ -21,6 +21,7 @@ import dev.attune.cli.command.support.ComparisonText;
 import dev.attune.cli.command.support.CreatesNames;
 import dev.attune.cli.command.support.EnvironmentPair;
 import dev.attune.cli.command.support.ExposedReleaseOffer;
+import dev.attune.cli.command.support.IntendedOption;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.TransferOptions;
 import dev.attune.cli.command.support.WarningOption;
@@ -83,6 +84,9 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
 
     @Mixin
     WarningOption warnings = new WarningOption();
+
+    @Mixin
+    IntendedOption intended = new IntendedOption();
 
     @Mixin
     MessageOption message = new MessageOption();
@@ -224,7 +228,8 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
                 transfer.copiesSecrets() ? true : null,
                 ApiValues.emptyToNull(transfer.undoEmergency()),
                 null,
-                null);
+                null,
+                intended.isGiven() ? true : null);
         return client.call(
                 ApiRequest.json("POST", ApiPath.environment(pair.to()).resolve("promote"), body),
                 PromoteResponse.class);

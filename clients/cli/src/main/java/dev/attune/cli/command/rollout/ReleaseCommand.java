@@ -9,6 +9,7 @@ import dev.attune.cli.command.support.CreatesNames;
 import dev.attune.cli.command.support.EmptyPipeCheck;
 import dev.attune.cli.command.support.EncodedContent;
 import dev.attune.cli.command.support.FileAddress;
+import dev.attune.cli.command.support.IntendedOption;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.OverlayNote;
 import dev.attune.model.config.Coordinate;
@@ -59,6 +60,9 @@ public final class ReleaseCommand extends BaseCommand implements CreatesNames {
     RolloutOptions how = new RolloutOptions();
 
     @Mixin
+    IntendedOption intended = new IntendedOption();
+
+    @Mixin
     MessageOption message = new MessageOption();
 
     @Override
@@ -69,7 +73,8 @@ public final class ReleaseCommand extends BaseCommand implements CreatesNames {
                         body(),
                         this::listKeyEdits,
                         body -> client.call(
-                                ApiRequest.json("POST", RolloutCommands.path(environment), body), RolloutInfo.class));
+                                ApiRequest.json("POST", intended.addTo(RolloutCommands.path(environment)), body),
+                                RolloutInfo.class));
         for (String address : puts.keySet())
             OverlayNote.print(context, FileAddress.parse(environment + "/" + address, null));
         return how.started(context, client, environment, started);

@@ -62,7 +62,8 @@ public final class SubmitOption {
         ChangeSubmitter.submit(
                 context,
                 file.environment(),
-                new ChangeRequest(message.text(), create.apply(edits), rollout, null, null));
+                new ChangeRequest(message.text(), create.apply(edits), rollout, null, null, null)
+                        .withIntent(given.hasMatchedOption("--intended")));
         return 0;
     }
 }

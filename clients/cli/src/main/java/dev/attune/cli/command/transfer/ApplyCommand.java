@@ -17,6 +17,7 @@ import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.command.rollout.ApplyRollouts;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CreatesNames;
+import dev.attune.cli.command.support.IntendedOption;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.TransferOptions;
 import dev.attune.cli.command.support.WarningOption;
@@ -123,6 +124,9 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
     TransferOptions transfer = new TransferOptions();
 
     @Mixin
+    IntendedOption intended = new IntendedOption();
+
+    @Mixin
     WarningOption warnings = new WarningOption();
 
     @Mixin
@@ -173,6 +177,8 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
                     "--copy-secrets and --undo-emergency are for a single run, without --watch");
         if (poll.watch && allowOlder)
             throw new IllegalArgumentException("--allow-older is for a single run, without --watch");
+        if (poll.watch && intended.isGiven())
+            throw new IllegalArgumentException("--intended is for a single run, without --watch");
         if (markdown != null && !dryRun) throw new IllegalArgumentException("--markdown needs --dry-run");
         String[] names = (location == null ? readEnvironment() : target.replaceFirst("/$", "")).split("/", 2);
         String environment = Names.require("environment", names[0]);
@@ -236,6 +242,8 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
             throws IOException, InterruptedException {
         ApplySource.Content content = origin.read();
         SourceClient source = options.connect(context, environment, origin.locate());
+        if (intended.isGiven()) source.declareIntent();
+        else if (rollouts.isChecked()) source.allowRepetition();
         boolean release = !dryRun && !check;
         ApplyPlanner planner = createPlanner(source, content);
         ApplyPlan plan = release

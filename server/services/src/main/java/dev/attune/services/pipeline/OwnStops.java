@@ -1,0 +1,106 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.config.record.Records;
+import dev.attune.http.RequestWarnings;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.Compare;
+import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
+import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.imports.ImportGraph;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The stopped edits for which Attune is responsible, and no person. An {@link Intent} lifts them. Blocks. */
+public final class OwnStops {
+    /** The author of the automatic undo. No user or token can have a name with a colon. */
+    public static final String UNDO_AUTHOR = "attune:bake-time";
+
+    private OwnStops() {}
+
+    /** Returns whether a content repeats an edit that the stage of a protected write has stopped. A null content is a deletion. */
+    public static boolean repeatsStage(FileSnapshot file, @Nullable Bytes next) {
+        return file.environment().delivery().protect()
+                && list(file.view(), file.file(), Intent.IF_REPEATED)
+                        .anyMatch(stop -> compare(file, stop, readCurrent(file), next).stream()
+                                .anyMatch(RepeatedParts.Entry::known));
+    }
+
+    /** Tells the caller why a write without the option counts as intended. */
+    public static void noteRepetition() {
+        RequestWarnings.addNote("This repeats a stopped write, so its effect counts as intended.");
+    }
+
+    /** Returns the operations that end the stops whose edits an intended write repeats in full. */
+    static List<Operation> planLift(ResolvedEdit edit) {
+        FileSnapshot file = edit.snapshot();
+        if (!edit.edit().changesValuesForAll()) return List.of();
+        return list(file.view(), file.file(), Intent.DECLARED)
+                .filter(stop ->
+                        !compare(file, stop, readCurrent(file), edit.bytes()).isEmpty())
+                .filter(stop -> compare(file, stop, edit.bytes(), readStopped(file, stop))
+                        .isEmpty())
+                .<Operation>map(stop -> Operation.Delete.of(stop.key()))
+                .toList();
+    }
+
+    /** Ends the stop that the automatic undo of a release has left in a file which had no part in the harm. */
+    public static void forgetUndo(KeyspaceClient store, Coordinate file, long release) {
+        for (KeyValue each : store.range(StoppedWrite.of(file), ReadLevel.LINEARIZABLE)) {
+            StoppedWrite stop = Records.read(each.value(), StoppedWrite.class);
+            if (stop.kind() == StoppedWrite.Kind.UNDO && stop.after() == release && Intent.DECLARED.lifts(stop))
+                store.run(new Operation.Txn(
+                        List.of(Compare.modRevisionIs(each.key(), each.modRevision())),
+                        List.of(Operation.Delete.of(each.key())),
+                        List.of()));
+        }
+    }
+
+    /** Returns the files of a rollout that some applications own or import; all files if that selects none. */
+    static List<FileMove> selectUsed(StoreView view, RolloutRecord rollout, Set<String> applications) {
+        List<FileMove> all = rollout.plan().files();
+        if (all.size() == 1 || applications.isEmpty()) return all;
+        ImportGraph graph = new ImportGraph(view, rollout.environment());
+        Set<Coordinate> imported = new HashSet<>();
+        for (String each : applications)
+            imported.addAll(
+                    graph.findUsedBy(each, (file, pointer) -> pointer.served()).keySet());
+        List<FileMove> used = all.stream()
+                .filter(each -> applications.contains(each.file().application()) || imported.contains(each.file()))
+                .toList();
+        return used.isEmpty() ? all : used;
+    }
+
+    private static Stream<StoppedWrite> list(StoreView view, Coordinate file, Intent intent) {
+        return view.range(StoppedWrite.of(file)).stream()
+                .map(each -> Records.read(each.value(), StoppedWrite.class))
+                .filter(intent::lifts);
+    }
+
+    private static List<RepeatedParts.Entry> compare(
+            FileSnapshot file, StoppedWrite stop, @Nullable Bytes current, @Nullable Bytes next) {
+        return StoppedEdits.compare(
+                file.view(),
+                stop,
+                new EditProtection.Candidate(file.file(), file.format(), current, next, SecretAliases.NONE));
+    }
+
+    private static @Nullable Bytes readCurrent(FileSnapshot file) {
+        return file.current() == 0 ? null : file.readCurrentContent();
+    }
+
+    private static @Nullable Bytes readStopped(FileSnapshot file, StoppedWrite stop) {
+        return StoppedWrite.readRelease(file.view(), file.file(), stop.after())
+                .map(each -> each.release().text())
+                .orElse(null);
+    }
+}

@@ -8,6 +8,7 @@ import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
+import dev.attune.health.work.WorkKind;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -516,7 +517,7 @@ public final class Bake {
 
     /** Returns whether the application had enough requests to compare the writes with. */
     public boolean hasReference() {
-        return reference.covers(Period.ALL);
+        return reference.coversAnyKind();
     }
 
     /** Returns the harm that has not ended. */
@@ -551,9 +552,10 @@ public final class Bake {
 
     /** Returns whether other instances than those before a write in this step serve most requests, as after a deployment. */
     public boolean areInstancesReplaced(TrafficLog log, long writeStep) {
-        Period newest = Period.sum(log.readSince(log.step() - TrafficLog.MINUTE_STEPS));
+        WorkKind kind = reference.usual().listKinds().stream().findFirst().orElse(WorkKind.REQUESTS);
+        Period newest = Period.sum(log.readSince(log.step() - TrafficLog.MINUTE_STEPS)).select(kind);
         // A stored reference has only the busiest instances.
-        Period usual = reference.usual();
+        Period usual = reference.usual().select(kind);
         SortedSet<String> known = new TreeSet<>(usual.instances().names());
         double usualShare = usual.total().all() == 0
                 ? 1

@@ -123,6 +123,17 @@ public final class HarmRule {
 
     /** Returns the clearest harm to the application. */
     public Optional<Found> find(ErrorHistory errors) {
+        Optional<Found> ofRequests = findOnRequests();
+        if (ofRequests.filter(each -> each.harm.sure()).isPresent()) return ofRequests;
+        Optional<Found> ofOtherWork = OtherWorkRule.findOnAll(reference, steps);
+        return ofOtherWork
+                .filter(each -> each.harm.sure())
+                .or(() -> ofRequests)
+                .or(() -> ofOtherWork)
+                .or(() -> findNewError(errors));
+    }
+
+    private Optional<Found> findOnRequests() {
         Optional<Found> unready = findUnready();
         return unready.filter(each -> each.harm.sure())
                 .or(() -> findShare(OF_ALL, Period.ALL, REQUESTS_MIN))
@@ -131,8 +142,7 @@ public final class HarmRule {
                 .or(() -> findOnOperations(each -> findShare(OF_PART, each, ROUTE_REQUESTS_MIN)))
                 .or(() -> findOnOperations(this::findSilence))
                 .or(() -> findSlowness(Period.ALL))
-                .or(() -> findOnOperations(this::findSlowness))
-                .or(() -> findNewError(errors));
+                .or(() -> findOnOperations(this::findSlowness));
     }
 
     /** Returns whether a period shows any symptom, however briefly. */

@@ -6,11 +6,13 @@ import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
 import dev.attune.health.work.WorkProgress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Decides the result of a write after which no harm was found. That is good news only if Attune saw the work succeed. */
 final class QuietResult {
+    private static final String NO_LOG = "; no log arrived, so new errors were not checked";
     private static final double MOST = 0.5;
     private static final double LOST_SHARE = 0.25;
     private static final double MAIN_OPERATION_SHARE = 0.2;
@@ -20,6 +22,8 @@ final class QuietResult {
     private final Period after;
     private final Period end;
     private final List<String> otherTimers;
+    private final OtherWorkSummary otherWork;
+    private final boolean hasLog;
 
     /** @param steps those since the write */
     QuietResult(Reference reference, List<Period> steps, TrafficLog log) {
@@ -28,19 +32,31 @@ final class QuietResult {
         this.after = Period.sum(steps);
         this.end = Period.sumNewest(steps, HarmRule.LASTING_STEPS);
         this.otherTimers = log.listOtherTimers();
+        this.otherWork = new OtherWorkSummary(usual, after);
+        this.hasLog = log.hasLog();
     }
 
     BakeVerdict decide() {
+        List<String> evidence = new ArrayList<>(otherWork.listEvidence());
+        Optional<String> shortage = findShortage();
+        if (shortage.isEmpty())
+            evidence.add(
+                    0,
+                    Math.round(after.total().all()) + " requests, " + describe(after.total()) + " (before: "
+                            + describe(usual.total()) + ")");
+        // Other work does not make up for requests that have stopped.
+        boolean lacksEvidence = evidence.isEmpty() || reference.covers(Period.ALL);
         return findGap()
+                .or(otherWork::findDoubt)
+                .or(() -> shortage.filter(any -> lacksEvidence))
                 .or(this::findDoubt)
                 .map(BakeVerdict::notJudged)
                 .orElseGet(() -> new BakeVerdict(
                         BakeVerdict.Result.NO_HARM_SEEN,
-                        Math.round(after.total().all()) + " requests, " + describe(after.total()) + " (before: "
-                                + describe(usual.total()) + ")"
-                                + (reference.longHistory()
-                                        ? ""
-                                        : "; too little history to check silence and new errors")));
+                        String.join("; ", evidence)
+                                + (!reference.longHistory()
+                                        ? "; too little history to check silence and new errors"
+                                        : hasLog ? "" : NO_LOG)));
     }
 
     /** Returns what is missing to compare the requests. */
@@ -57,6 +73,12 @@ final class QuietResult {
                 && Symptom.FAILS.measureShare(now) >= Math.min(MOST, usualFailures + HarmRule.INCIDENT_RISE))
             return Optional.of(Harm.formatShare(Symptom.FAILS.measureShare(now))
                     + " of the requests got 5xx responses, which began before the write or did not last");
+        return Optional.empty();
+    }
+
+    /** Returns why there are too few requests to compare. */
+    private Optional<String> findShortage() {
+        Work now = after.total();
         if (!reference.covers(Period.ALL) || now.all() < HarmRule.REQUESTS_MIN)
             return Optional.of(describeFewRequests());
         // The rule for silence was off, or the requests ended too late for it.
@@ -104,8 +126,8 @@ final class QuietResult {
                 : otherTimers.isEmpty()
                         ? "no requests were reported"
                         : "no requests were reported, only " + String.join(", ", otherTimers)
-                                + " (if one of these measures requests, name it with attune metrics settings --requests)";
-        return requests + (reference.longHistory() ? "; no new error was reported" : "");
+                                + " (if one of these measures its work, name it with attune metrics settings --requests or --work)";
+        return requests + (!reference.longHistory() ? "" : hasLog ? "; no new error was reported" : NO_LOG);
     }
 
     private static String describe(Work work) {

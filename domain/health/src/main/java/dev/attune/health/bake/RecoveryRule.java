@@ -6,6 +6,7 @@ import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
+import dev.attune.health.work.WorkKind;
 import java.util.List;
 import java.util.function.Function;
 
@@ -29,7 +30,7 @@ final class RecoveryRule {
         if (harm.symptom() == Symptom.UNREADY)
             return steps.size() >= STEPS_MIN
                     && Period.sumNewest(steps, STEPS_MIN).measureUnready() < HarmRule.UNREADY_SHARE;
-        if (harm.instances().isEmpty()) return isWell(harm, steps, each -> each.get(harm.subject()));
+        if (harm.instances().isEmpty()) return isWell(harm, steps, each -> each.select(harm.kind()).get(harm.subject()));
         return harm.instances().stream()
                 .allMatch(name -> hasLeft(name, steps)
                         || isWell(harm, steps, each -> each.instances().get(name)));
@@ -41,13 +42,15 @@ final class RecoveryRule {
         boolean mostFail = now.total().all() >= REQUESTS_MIN
                 && 2 * (now.total().errors() + now.total().abandoned())
                         > now.total().all();
-        return (mostFail && !reference.covers(Period.ALL)) || new HarmRule(reference, steps).showsSymptom(now);
+        return (mostFail && !reference.covers(Period.ALL)) || new HarmRule(reference, steps).showsSymptom(now)
+                || OtherWorkRule.findOnAll(reference, steps).isPresent();
     }
 
     /** Returns whether the last minute shows the harm on several instances. */
     static boolean isWidespread(Harm harm, List<Period> steps) {
-        if (!harm.subject().isEmpty() || !harm.instances().isEmpty()) return false;
-        PackedTable<Work> instances = Period.sumNewest(steps, STEPS_MIN).instances();
+        boolean isOfRoute = harm.kind() == WorkKind.REQUESTS && !harm.subject().isEmpty();
+        if (isOfRoute || !harm.instances().isEmpty()) return false;
+        PackedTable<Work> instances = Period.sumNewest(steps, STEPS_MIN).select(harm.kind()).instances();
         return switch (harm.symptom()) {
             case DIES, NEW_ERROR -> false;
             case SILENT -> true;

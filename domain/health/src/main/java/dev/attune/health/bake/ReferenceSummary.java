@@ -6,7 +6,9 @@ import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
+import dev.attune.health.work.WorkKind;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How an application did before a step, small enough to store for the next leader. The names are stored.
@@ -25,7 +28,7 @@ import java.util.stream.DoubleStream;
 public record ReferenceSummary(long step, Part usual, Part latest, int stepsPerReport, boolean steady) {
     private static final int ROWS_MAX = 40;
 
-    /** The totals of some steps. A list has the components of a {@link Work} or an {@link InstanceReadings}, in their order. */
+    /** The totals of some steps. A list has the components of a {@link Work} or an {@link InstanceReadings}, in their order. Earlier versions store no other work. */
     public record Part(
             int steps,
             double exposure,
@@ -34,10 +37,13 @@ public record ReferenceSummary(long step, Part usual, Part latest, int stepsPerR
             boolean knowsOperations,
             SortedMap<String, List<Float>> instances,
             SortedMap<String, List<Float>> states,
-            boolean incomplete) {
+            boolean incomplete,
+            @Nullable SortedMap<WorkKind, Part> others) {
 
         private static Part of(Period period) {
             List<String> instances = listBusiest(period.instances());
+            SortedMap<WorkKind, Part> others = new TreeMap<>();
+            period.others().forEach((kind, each) -> others.put(kind, of(each)));
             return new Part(
                     period.steps(),
                     period.exposure(),
@@ -46,7 +52,8 @@ public record ReferenceSummary(long step, Part usual, Part latest, int stepsPerR
                     period.knowsOperations(),
                     toMap(period.instances().select(instances)),
                     toMap(period.states().select(instances)),
-                    period.incomplete());
+                    period.incomplete(),
+                    others.isEmpty() ? null : others);
         }
 
         private static List<String> listBusiest(PackedTable<Work> table) {
@@ -67,6 +74,8 @@ public record ReferenceSummary(long step, Part usual, Part latest, int stepsPerR
         }
 
         private Period toPeriod() {
+            Map<WorkKind, Period> kinds = new EnumMap<>(WorkKind.class);
+            if (others != null) others.forEach((kind, each) -> kinds.put(kind, each.toPeriod()));
             return new Period(
                     steps,
                     exposure,
@@ -76,7 +85,8 @@ public record ReferenceSummary(long step, Part usual, Part latest, int stepsPerR
                     PackedTable.NO_WORK.with(read(instances, Work::of)),
                     PackedTable.NO_STATES.with(read(states, InstanceReadings::of)),
                     Map.of(),
-                    incomplete);
+                    incomplete,
+                    kinds);
         }
 
         private static <R> Map<String, R> read(Map<String, List<Float>> rows, Function<double[], R> reader) {
@@ -93,7 +103,7 @@ public record ReferenceSummary(long step, Part usual, Part latest, int stepsPerR
     /** Returns the summary of the present; empty if the log is too short to compare a write with. */
     public static Optional<ReferenceSummary> read(TrafficLog log) {
         return Optional.of(log.readReference(log.step()))
-                .filter(each -> each.covers(Period.ALL))
+                .filter(Reference::coversAnyKind)
                 .map(ReferenceSummary::of);
     }
 

@@ -1,19 +1,20 @@
 package dev.attune.health.canary;
 
 import dev.attune.health.bake.HarmRule;
-import dev.attune.health.work.PackedTable;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
-import java.util.List;
+import dev.attune.health.work.WorkKind;
 
 /** What the metrics of an application can show about a write. The names travel between nodes. */
 public enum Visibility {
-    /** One instance alone gets enough requests to be judged in three minutes. */
+    /** One instance alone gets enough work to be judged in three minutes, or sends its log. */
     CANARY(""),
     FEW_REQUESTS("has too few requests for a canary"),
     NO_REQUESTS("has reported no recent HTTP requests"),
     NO_REPORTS("reports no metrics (needed: Actuator, and the permission report)");
+
+    private static final int RUNS_MIN = 12;
 
     private final String gap;
 
@@ -21,19 +22,26 @@ public enum Visibility {
         this.gap = gap;
     }
 
-    /** Returns the visibility in the last 90 seconds. */
+    /** Returns the visibility in the last 90 seconds. New errors and deaths need no work, so a log is enough for a canary. */
     public static Visibility of(TrafficLog log) {
+        return log.isReporting() && log.hasLog() ? CANARY : ofWork(log);
+    }
+
+    /** Like {@link #of}, but without the log. */
+    public static Visibility ofWork(TrafficLog log) {
         if (!log.isReporting()) return NO_REPORTS;
-        List<Period> steps =
-                log.readRecent().stream().dropWhile(each -> !each.isHeard()).toList();
-        double requests = Period.total(steps, Period::total).all();
-        if (requests == 0) return NO_REQUESTS;
-        PackedTable<Work> instances = Period.sum(steps).instances();
-        long serving = instances.names().stream()
-                .filter(each -> instances.get(each).all() > 0)
-                .count();
-        double expected = requests / steps.size() / Math.max(1, serving) * CanaryRule.DEADLINE_STEPS;
-        return expected >= HarmRule.REQUESTS_MIN ? CANARY : FEW_REQUESTS;
+        Period recent = Period.sum(
+                log.readRecent().stream().dropWhile(each -> !each.isHeard()).toList());
+        if (recent.listKinds().stream().anyMatch(kind -> isBusy(recent.select(kind), kind))) return CANARY;
+        return recent.total().all() == 0 ? NO_REQUESTS : FEW_REQUESTS;
+    }
+
+    private static boolean isBusy(Period period, WorkKind kind) {
+        Work work = period.total();
+        double judged = kind == WorkKind.REQUESTS ? work.all() : work.all() - work.unknown();
+        double expected =
+                judged / period.steps() / Math.max(1, period.countServing()) * CanaryRule.DEADLINE_STEPS;
+        return expected >= (kind == WorkKind.RUNS ? RUNS_MIN : HarmRule.REQUESTS_MIN);
     }
 
     /** Returns what is missing, as the end of a sentence about the application. */

@@ -19,10 +19,11 @@ import java.util.TreeSet;
  * @param isLasting whether they have been unready for 30 seconds
  * @param isShared whether most other instances are unready too
  * @param isIdle whether requests that the canaries lack have just not arrived
+ * @param otherWork how their work other than requests ends
  */
-public record CanaryCondition(List<String> unready, boolean isLasting, boolean isShared, boolean isIdle) {
+public record CanaryCondition(List<String> unready, boolean isLasting, boolean isShared, boolean isIdle, OtherWorkGuard otherWork) {
     /** That of instances which report nothing about themselves. */
-    public static final CanaryCondition UNKNOWN = new CanaryCondition(List.of(), false, false, false);
+    public static final CanaryCondition UNKNOWN = new CanaryCondition(List.of(), false, false, false, OtherWorkGuard.NONE);
 
     private static final int STEPS = 3;
 
@@ -34,6 +35,7 @@ public record CanaryCondition(List<String> unready, boolean isLasting, boolean i
      */
     public static CanaryCondition read(
             TrafficLog log, Reference before, Collection<String> canaries, long changedStep) {
+        OtherWorkGuard otherWork = OtherWorkGuard.read(log, before, canaries, changedStep);
         int length = Math.max(STEPS, before.stepsPerReport() + 1);
         List<Period> steps =
                 Period.takeNewest(log.readRecent(), (int) Math.max(0, Math.min(length, log.step() - changedStep - 1)));
@@ -44,7 +46,7 @@ public record CanaryCondition(List<String> unready, boolean isLasting, boolean i
                 .filter(each -> own.states().get(each).unready() > 0 && !earlier.contains(each))
                 .toList();
         if (unready.isEmpty() || 2 * unready.size() < canaries.size())
-            return new CanaryCondition(List.of(), false, false, isIdle(all, own, before, canaries));
+            return new CanaryCondition(List.of(), false, false, isIdle(all, own, before, canaries), otherWork);
 
         long lasting = unready.stream()
                 .map(own.states()::get)
@@ -56,7 +58,7 @@ public record CanaryCondition(List<String> unready, boolean isLasting, boolean i
                         !canaries.contains(each) && all.states().get(each).unready() > 0)
                 .count();
         return new CanaryCondition(
-                unready, steps.size() == length && 2 * lasting >= canaries.size(), 2 * unreadyOthers > others, false);
+                unready, steps.size() == length && 2 * lasting >= canaries.size(), 2 * unreadyOthers > others, false, otherWork);
     }
 
     /** If the others have taken over the requests of a canary whose readiness is unknown, a load balancer may have removed it. */

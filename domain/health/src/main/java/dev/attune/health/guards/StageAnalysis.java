@@ -90,7 +90,7 @@ public record StageAnalysis(
 
     /**
      * Like {@link #evaluate}, but the HTTP guards also compare each route, and the fleet with its state before the rollout. They also read the
-     * canaries' readiness and work in progress.
+     * canaries' readiness, their work in progress and their work other than requests.
      */
     public StageReview review(
             StageEvaluator evaluator,
@@ -99,7 +99,14 @@ public record StageAnalysis(
             Map<String, Double> earlier,
             TrafficHistory beforeRollout,
             CanaryCondition condition) {
-        StageReview review = reviewRequests(evaluator, guards, stage, earlier, beforeRollout, condition.isIdle());
+        OtherWorkGuard otherWork = condition.otherWork();
+        List<GuardSpec> ofRequests = guards.stream()
+                .filter(each -> !(otherWork.replacesRequests() && each instanceof GuardSpec.Http))
+                .toList();
+        StageReview review = otherWork.applyTo(
+                reviewRequests(evaluator, ofRequests, stage, earlier, beforeRollout, condition.isIdle()),
+                guards,
+                !stage.changedBeside().isEmpty());
         return guards.stream().anyMatch(each -> each instanceof GuardSpec.Http && isCritical(each))
                 ? condition.applyTo(review)
                 : review;

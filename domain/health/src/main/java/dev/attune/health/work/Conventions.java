@@ -1,8 +1,16 @@
 package dev.attune.health.work;
 
+import static dev.attune.health.work.WorkKind.CALLS;
+import static dev.attune.health.work.WorkKind.MESSAGES;
+import static dev.attune.health.work.WorkKind.QUERIES;
+import static dev.attune.health.work.WorkKind.RUNS;
+import static dev.attune.health.work.WorkLabels.nameBy;
+
 import dev.attune.signals.series.RequestMetric;
 import dev.attune.signals.series.RequestShape;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 public final class Conventions {
     /** The gauge that is 1 while an instance is ready, and 0 if it was and is not stopping. */
     public static final String READY = "attune_instance_ready";
+
+    /** The gauge that is 1 while an instance sends its log, which may have no lines. */
+    public static final String LOG_SENT = "attune_log_reported";
 
     /** The gauges of the requests in progress, in the order of preference. */
     public static final List<String> IN_PROGRESS =
@@ -36,6 +47,24 @@ public final class Conventions {
             breakdown("spring_cloud_gateway_requests_seconds", "httpStatusCode", "routeId"),
             breakdown("spring_cloud_gateway_requests_milliseconds", "httpStatusCode", "routeId"));
 
+    /** The timers of all other work. */
+    public static final List<WorkTimer> OTHER_WORK = List.of(
+            // Spring's listeners, plain and observed
+            timer(MESSAGES, "spring_kafka_listener", WorkLabels::nameKafkaListener, WorkLabels::readSpringResult),
+            timer(MESSAGES, "spring_rabbitmq_listener", nameBy("queue", "queue"), WorkLabels::readSpringResult),
+            timer(MESSAGES, "spring_rabbit_listener", nameBy("listener", "spring_rabbit_listener_id"), WorkLabels::readSpringResult),
+            timer(MESSAGES, "jms_message_process", nameBy("JMS listeners"), WorkLabels::readSpringResult),
+            // Micrometer's two interceptors for gRPC
+            timer(CALLS, "grpc_server", WorkLabels::nameMethod, WorkLabels::readRpcStatus),
+            timer(CALLS, "grpc_server_processing_duration", WorkLabels::nameMethod, WorkLabels::readRpcStatus),
+            // Spring's @Scheduled and GraphQL
+            timer(RUNS, "tasks_scheduled_execution", WorkLabels::nameJob, WorkLabels::readSpringOutcome),
+            timer(QUERIES, "graphql_request", nameBy("type", "graphql_operation_type", "graphql_operation"), WorkLabels::readSpringOutcome),
+            // OpenTelemetry, and its older name for RPC
+            timer(MESSAGES, "messaging_process_duration", nameBy("destination", "messaging_destination_template", "messaging_destination_name"), WorkLabels::readErrorType),
+            timer(CALLS, "rpc_server_call_duration", WorkLabels::nameMethod, WorkLabels::readRpcCall),
+            timer(CALLS, "rpc_server_duration", WorkLabels::nameMethod, WorkLabels::readRpcStatus));
+
     private static final List<RequestShape> SHAPES =
             ALL.stream().map(Convention::toShape).toList();
 
@@ -50,13 +79,26 @@ public final class Conventions {
         return new Convention(row.metric(), row.unitSeconds(), row.abandonedStatuses(), true);
     }
 
+    private static WorkTimer timer(
+            WorkKind kind,
+            String name,
+            Function<Map<String, String>, String> operation,
+            Function<Map<String, String>, WorkOutcome> outcome) {
+        return new WorkTimer(kind, List.of(name + "_seconds", name + "_milliseconds"), operation, outcome);
+    }
+
+    /** Returns the unit that the name of a timer says. */
+    static double readUnitSeconds(String name) {
+        return name.endsWith("_milliseconds") || name.endsWith("_ms") ? MILLISECONDS : SECONDS;
+    }
+
     /** Returns the convention of a metric, such as one that an application has named. Its name says the unit. */
     public static Convention describe(RequestMetric metric) {
         boolean isOpenTelemetry =
                 List.of("http_response_status_code", "http_status_code").contains(metric.statusLabel());
         return new Convention(
                 metric,
-                metric.name().endsWith("_milliseconds") || metric.name().endsWith("_ms") ? MILLISECONDS : SECONDS,
+                readUnitSeconds(metric.name()),
                 isOpenTelemetry ? OPEN_TELEMETRY_ABANDONED : MICROMETER_ABANDONED,
                 false);
     }

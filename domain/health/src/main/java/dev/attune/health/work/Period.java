@@ -191,6 +191,11 @@ public record Period(
         return !instances.isEmpty();
     }
 
+    /** Returns the number of instances that had work. */
+    public long countServing() {
+        return instances.names().stream().filter(each -> instances.get(each).all() > 0).count();
+    }
+
     /** Returns the number of instances that have reported their readiness. */
     public int countWithReadiness() {
         return (int) states.names().stream()

@@ -39,6 +39,7 @@ public final class TrafficLog {
     private static final int BLOCKS = 5;
     private static final int SAMPLE_GAP_STEPS = BLOCKS * BLOCK_STEPS;
     private static final int OUTAGE_FAILURES_MIN = 5;
+    private static final int OUTAGE_RETRIES_MIN = 50;
     private static final double OUTAGE_RISE = 0.5;
     private static final int AFTERMATH_STEPS = 2;
     static final int POINTS = 100;
@@ -140,7 +141,8 @@ public final class TrafficLog {
             return;
         }
         noteReport(instance);
-        if (instances.containsKey(instance)) measureGap(instance);
+        // Another exporter may report the requests at another pace.
+        if (instances.containsKey(instance) && step - lastRequestStep > GAP_STEPS_MAX) measureGap(instance);
         openKind(kind).add(step, instance, operation, work, followedUntil.containsKey(instance));
     }
 
@@ -297,7 +299,8 @@ public final class TrafficLog {
 
     /** An outage in the reference would hide the next harm. A write during one is compared with its latest steps instead. */
     private boolean isOutage(WorkKind kind, Work now) {
-        if (now.errors() < OUTAGE_FAILURES_MIN || blocks.isEmpty()) return false;
+        // A few retried messages are usual, even if they are most of a step.
+        if (now.errors() < (kind.isRetried() ? OUTAGE_RETRIES_MIN : OUTAGE_FAILURES_MIN) || blocks.isEmpty()) return false;
         Work usual = Period.total(blocks.stream().map(Block::period).toList(), each -> each.select(kind).total());
         return now.errors() / now.all() >= usual.errors() / usual.all() + OUTAGE_RISE;
     }

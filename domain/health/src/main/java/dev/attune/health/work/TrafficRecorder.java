@@ -6,8 +6,10 @@ import dev.attune.signals.series.RequestMetric;
 import dev.attune.signals.series.SentMetrics;
 import dev.attune.signals.series.SeriesId;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ public final class TrafficRecorder implements RequestListener {
             Conventions.ALL.stream().collect(Collectors.toUnmodifiableMap(Convention::metric, each -> each));
 
     private final TrafficLog log;
+    private final OtherWorkRecorder otherWork;
     private Map<RequestMetric, Convention> conventions = BY_METRIC;
     // An application may measure its requests in two conventions, of which only one must count.
     private String countedMetric = "";
@@ -27,12 +30,46 @@ public final class TrafficRecorder implements RequestListener {
 
     public TrafficRecorder(TrafficLog log) {
         this.log = log;
+        this.otherWork = new OtherWorkRecorder(log);
     }
 
     /** Sets the application's own request metric; null for the usual names. */
     public void nameRequests(@Nullable RequestMetric metric) {
         conventions = metric == null ? BY_METRIC : Map.of(metric, Conventions.describe(metric));
         countedMetric = "";
+    }
+
+    /** Sets the application's own timer of other work; null for none. */
+    public void nameWork(@Nullable WorkTimer timer) {
+        otherWork.name(timer);
+    }
+
+    /**
+     * Reads the work other than requests from one of an instance's reports.
+     *
+     * @param hasRoom whether there is memory for further series
+     */
+    public void readOtherWork(String instance, List<Measurement> report, boolean hasRoom) {
+        otherWork.read(instance, report, hasRoom);
+    }
+
+    /** Returns the metrics that it needs from each report, besides those of requests. */
+    public Set<String> listMetrics() {
+        Set<String> names = new HashSet<>(otherWork.listMetrics());
+        names.addAll(Conventions.IN_PROGRESS);
+        names.add(Conventions.READY);
+        names.add(Conventions.LOG_SENT);
+        return names;
+    }
+
+    /** Frees the memory for other work, which is less important than the totals of requests. */
+    public void dropOtherWork() {
+        otherWork.clear();
+    }
+
+    /** Estimates its memory, without that of the log. */
+    public long bytes() {
+        return otherWork.bytes();
     }
 
     @Override
@@ -71,6 +108,7 @@ public final class TrafficRecorder implements RequestListener {
     public void noteTimers(Supplier<SentMetrics> sent) {
         if (log.hasRecentRequests()) return;
         log.noteOtherTimers(sent.get().listTimers().stream()
+                .filter(name -> !otherWork.listMetrics().contains(name))
                 .filter(name -> conventions.keySet().stream()
                         .noneMatch(each -> each.name().equals(name)))
                 .toList());
@@ -84,6 +122,7 @@ public final class TrafficRecorder implements RequestListener {
         for (Measurement each : report) {
             if (!(each.value() instanceof Measurement.Gauge gauge) || !Double.isFinite(gauge.value())) continue;
             if (each.name().equals(Conventions.READY)) ready = gauge.value();
+            if (each.name().equals(Conventions.LOG_SENT) && gauge.value() > 0) log.noteLog();
             int index = Conventions.IN_PROGRESS.indexOf(each.name());
             // OpenTelemetry has a series for each method.
             if (index >= 0)

@@ -47,6 +47,14 @@ public record Work(
                 seconds + other.seconds);
     }
 
+    /** Returns the work without a part of it. */
+    public Work minus(Work part) {
+        double[] figures = toArray();
+        double[] removed = part.toArray();
+        for (int i = 0; i < figures.length; i++) figures[i] = Math.max(0, figures[i] - removed[i]);
+        return of(figures);
+    }
+
     public double all() {
         return served() + refused + errors() + abandoned + unknown;
     }

@@ -6,6 +6,7 @@ import dev.attune.health.verdict.StageEvidence.NewError;
 import dev.attune.health.work.Conventions;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.TrafficRecorder;
+import dev.attune.health.work.WorkTimer;
 import dev.attune.model.signal.LogLine;
 import dev.attune.model.signal.Measurement;
 import dev.attune.services.notify.event.LogExcerpts;
@@ -79,6 +80,7 @@ final class AppSignals {
     private volatile long reportedMillis;
     private volatile List<String> droppedMetrics = List.of();
     private @Nullable RequestMetric requests;
+    private String work = "";
 
     /** One subscriber's count of new errors, with the sides of its comparison. */
     private record Watching(NewErrors errors, Map<String, ComparisonSide> cohorts) {}
@@ -118,6 +120,7 @@ final class AppSignals {
             reportedMillis = nowMillis;
             traffic.noteReport(instance);
             recorder.readGauges(instance, batch.measurements());
+            recorder.readOtherWork(instance, batch.measurements(), room.kept() > 0);
         }
         EnumMap<SampleOutcome, Long> outcomes = new EnumMap<>(SampleOutcome.class);
         // Histograms go first, so that their counts and sums are not taken for counters of their own.
@@ -136,6 +139,7 @@ final class AppSignals {
         if (joined) unconnected.remove(instance);
         else if (counted > 0 || unconnected.containsKey(instance)) unconnected.put(instance, nowMillis);
         if (counted > 0) measureLogs();
+        if (counted > 0) traffic.noteLog();
         IngestResult taken = new IngestResult(outcomes, counted, batch.lines().size() - counted);
         note(
                 batch.source(),
@@ -235,6 +239,7 @@ final class AppSignals {
                 + templates.bytes()
                 + logCounterBytes
                 + traffic.bytes()
+                + recorder.bytes()
                 + deployments.bytes()
                 + (SOURCE_BYTES + 3L * idLengthMax) * sources.size();
     }
@@ -244,6 +249,7 @@ final class AppSignals {
         // A series is larger than its counter, so most of these counters have no series.
         if (logCounterBytes > store.bytes()) dropLogCounters();
         if (eviction.losesData()) traffic.dropRoutes();
+        if (eviction.losesData()) recorder.dropOtherWork();
         if (eviction.losesData()) deployments.shrinkTo(deployments.bytes() + target - bytes());
         store.shrinkTo(store.bytes() + target - bytes(), eviction, nowMillis);
     }
@@ -288,8 +294,7 @@ final class AppSignals {
     /** Returns the names of the metrics that get time series, or that the judges read in each report. */
     synchronized Set<String> listStoredMetrics() {
         Set<String> names = new HashSet<>(store.listHistogramSums());
-        names.add(Conventions.READY);
-        names.addAll(Conventions.IN_PROGRESS);
+        names.addAll(recorder.listMetrics());
         interests.selectors().forEach(each -> names.add(each.metric()));
         return names;
     }
@@ -305,6 +310,13 @@ final class AppSignals {
         recorder.nameRequests(metric);
         store.nameRequests(metric, Conventions.listShapes(metric));
         applyInterests();
+    }
+
+    /** Sets the application's own timer, as {@link WorkTimer#parse} reads it; empty for none. */
+    synchronized void nameWork(String timer) {
+        if (work.equals(timer)) return;
+        work = timer;
+        recorder.nameWork(timer.isEmpty() ? null : WorkTimer.parse(timer));
     }
 
     /** Replaces the selectors of an owner. */

@@ -6,7 +6,6 @@ import dev.attune.http.memory.Reservation;
 import dev.attune.signals.series.ComparisonSide;
 import dev.attune.signals.series.ConnectedInstances;
 import dev.attune.signals.series.Eviction;
-import dev.attune.signals.series.RequestMetric;
 import dev.attune.signals.series.SampleOutcome;
 import dev.attune.signals.series.Selector;
 import dev.attune.signals.series.SignalLimits;
@@ -137,10 +136,12 @@ public final class LeaderSignalStore {
         if (signals != null) signals.want(owner, selectors, plausible, untilMillis);
     }
 
-    /** Sets an application's own request metric; null for the usual names. */
-    void nameRequests(SignalScope scope, @Nullable RequestMetric metric) {
+    /** Sets the metrics in which an application measures its own work. */
+    void nameWork(SignalScope scope, SignalSettings settings) {
         AppSignals signals = applications.get(scope);
-        if (signals != null) signals.nameRequests(metric);
+        if (signals == null) return;
+        signals.nameRequests(settings.findRequestMetric().orElse(null));
+        signals.nameWork(settings.work());
     }
 
     /**

@@ -90,7 +90,7 @@ final class SettingsFollower {
 
     private void apply(SignalScope scope, SignalSettings applied, List<Selector> selectors) {
         signals.want(scope, OWNER, selectors, List.of());
-        signals.nameRequests(scope, applied.findRequestMetric().orElse(null));
+        signals.nameWork(scope, applied);
     }
 
     /** The oldest settings take precedence. An earlier version or a node with a larger heap may have stored too many. */

@@ -122,6 +122,7 @@ public final class SignalService {
     public long put(Principal caller, SignalScope scope, SignalSettings settings) {
         require(caller, Verb.ADMIN, scope);
         reads.requireFeatureIf(!settings.requests().isEmpty(), ClusterFeature.REQUEST_METRIC);
+        reads.requireFeatureIf(!settings.work().isEmpty(), ClusterFeature.WORK_TIMER);
         List<Operation> writes = List.of(
                 Operation.Put.of(SignalSettings.key(scope), Json.write(settings.json())),
                 audit.record(caller.name(), "signal.settings", scope.toString(), ""));

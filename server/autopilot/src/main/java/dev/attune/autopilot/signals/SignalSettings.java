@@ -2,6 +2,7 @@ package dev.attune.autopilot.signals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.signals.SignalSettingsResponse;
+import dev.attune.health.work.WorkTimer;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Names;
 import dev.attune.model.kv.KeyRange;
@@ -29,10 +30,11 @@ import java.util.stream.Stream;
  *     disable this.
  * @param requests the request metric for the default guards, as {@link RequestMetric#parse} reads it; empty for the
  *     usual names
+ * @param work the timer of the application's own work, as {@link WorkTimer#parse} reads it; empty for none
  */
-public record SignalSettings(List<String> keep, SortedMap<String, URI> targets, String label, String requests) {
+public record SignalSettings(List<String> keep, SortedMap<String, URI> targets, String label, String requests, String work) {
     /** The default settings. */
-    public static final SignalSettings NONE = new SignalSettings(List.of(), Collections.emptySortedMap(), "", "");
+    public static final SignalSettings NONE = new SignalSettings(List.of(), Collections.emptySortedMap(), "", "", "");
 
     private static final String FOLDER = "signals/";
     private static final int KEEP_MAX = 64;
@@ -47,6 +49,7 @@ public record SignalSettings(List<String> keep, SortedMap<String, URI> targets, 
                     + label.length() + " (expected: <= " + KEEP_MAX + ", " + TARGETS_MAX + ", " + LABEL_MAX + ")");
         keep.forEach(Selector::parse);
         if (!requests.isEmpty()) RequestMetric.parse(requests);
+        if (!work.isEmpty()) WorkTimer.parse(work);
         targets.forEach((instance, address) -> {
             Names.require("instance", instance);
             requireAddress(address);
@@ -86,7 +89,7 @@ public record SignalSettings(List<String> keep, SortedMap<String, URI> targets, 
     SignalSettingsResponse json() {
         Map<String, String> addresses = new TreeMap<>();
         targets.forEach((instance, address) -> addresses.put(instance, address.toString()));
-        return new SignalSettingsResponse(keep, addresses, label, requests.isEmpty() ? null : requests);
+        return new SignalSettingsResponse(keep, addresses, label, requests.isEmpty() ? null : requests, work.isEmpty() ? null : work);
     }
 
     /** Reads new settings, whose patterns have a total limit that stored settings may exceed. */
@@ -101,8 +104,8 @@ public record SignalSettings(List<String> keep, SortedMap<String, URI> targets, 
     /** Reads what {@link #json} wrote. Throws {@code IllegalArgumentException} for invalid settings. */
     static SignalSettings of(JsonNode json) {
         json.properties().forEach(each -> {
-            if (!List.of("keep", "targets", "label", "requests").contains(each.getKey()))
-                throw new IllegalArgumentException("unknown field (expected: keep, targets, label, requests)");
+            if (!List.of("keep", "targets", "label", "requests", "work").contains(each.getKey()))
+                throw new IllegalArgumentException("unknown field (expected: keep, targets, label, requests, work)");
         });
         List<String> keep = new ArrayList<>();
         json.path("keep").forEach(each -> keep.add(each.asText()));
@@ -115,6 +118,7 @@ public record SignalSettings(List<String> keep, SortedMap<String, URI> targets, 
                 keep,
                 targets,
                 json.path("label").asText(""),
-                json.path("requests").asText(""));
+                json.path("requests").asText(""),
+                json.path("work").asText(""));
     }
 }

@@ -17,6 +17,7 @@ public enum ClusterFeature {
     POLICY_FIELDS(1, "A policy or guard with preset, total, http, absentIsZero, explain, promql or alert"),
     GUARD_FIELDS(2, "failureLimit, log_messages or a rollout policy with its own guards"),
     REQUEST_METRIC(2, "A request metric in the metric settings"),
+    WORK_TIMER(8, "A timer of work in the metric settings"),
     RELEASE_PLANS(1, "A change with a planned rollout or release time"),
     SETTINGS_IN_CHANGES(1, "A change with file settings"),
     LOCAL_INSTANCES(1, "Instance status outside the log"),

@@ -7,7 +7,7 @@ import dev.attune.config.record.Excerpts;
 import dev.attune.config.record.Records;
 import dev.attune.health.bake.Bake;
 import dev.attune.health.work.Symptom;
-import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.WorkKind;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.bake.HarmReport;
 import dev.attune.services.bake.HarmReport.State;
@@ -111,7 +111,7 @@ final class HarmReporter {
                 before == null ? nowMillis : before.foundMillis(),
                 suspects,
                 state == State.WORSE ? remark : "",
-                draw(nowMillis),
+                draw(found.harm().kind(), nowMillis),
                 announced));
     }
 
@@ -139,8 +139,8 @@ final class HarmReporter {
                 repeatable.contains(write.revision()));
     }
 
-    private List<HarmList.Point> draw(long nowMillis) {
-        return context.traffic().read(application, nowMillis, TrafficLog::listPoints).stream()
+    private List<HarmList.Point> draw(WorkKind kind, long nowMillis) {
+        return context.traffic().read(application, nowMillis, log -> log.listPoints(kind)).stream()
                 .map(each -> new HarmList.Point(
                         ApiValues.time((each.step() + 1) * steps.millis()),
                         Math.round(each.succeeded()),

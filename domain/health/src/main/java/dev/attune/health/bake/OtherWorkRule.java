@@ -1,0 +1,285 @@
+package dev.attune.health.bake;
+
+import dev.attune.health.bake.HarmRule.Found;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Reference;
+import dev.attune.health.work.Symptom;
+import dev.attune.health.work.Work;
+import dev.attune.health.work.WorkKind;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds harm to one kind of work other than HTTP requests, on the whole application or on its canaries.
+ *
+ * <p>A message counts as often as it is tried, so one poison message can be most of the work, and can move to a canary with its partition.
+ * Failures of such work therefore count only if the application has more of them than before.
+ */
+public final class OtherWorkRule {
+    private static final int SURE_STEPS = 6;
+    private static final int EVENTS_MIN = 10;
+    private static final int RUNS_MIN = 5;
+    /** Spring Kafka tries a message this often by default. */
+    private static final int ATTEMPTS = 10;
+
+    private static final int LATEST_EVENTS_MIN = 5;
+    private static final double MOST = 0.5;
+    private static final double REFUSED_RISE = 0.8;
+    private static final double CANARY_RISE = 0.05;
+    private static final double LASTING_GROWTH = 4;
+    private static final double SLOWER_FACTOR = 3;
+    private static final double SLOWER_SECONDS = 0.05;
+
+    private final WorkKind kind;
+    private final Reference reference;
+    private final List<Period> all;
+    private final List<Period> own;
+    // Empty if the whole application is judged.
+    private final Collection<String> canaries;
+
+    private OtherWorkRule(
+            WorkKind kind, Reference reference, List<Period> steps, List<Period> own, Collection<String> canaries) {
+        this.kind = kind;
+        this.reference = reference.select(kind);
+        this.all = Period.select(steps, kind);
+        this.own = own;
+        this.canaries = canaries;
+    }
+
+    /**
+     * Returns the rule for the canaries of a stage.
+     *
+     * @param steps those of the application since the canaries got the value
+     * @param own the canaries' work of this kind in the same steps
+     */
+    public static OtherWorkRule ofCanaries(
+            WorkKind kind, Reference reference, List<Period> steps, List<Period> own, Collection<String> canaries) {
+        return new OtherWorkRule(kind, reference, steps, own, canaries);
+    }
+
+    /** Returns the clearest harm to any other work of an application. */
+    public static Optional<Found> findOnAll(Reference reference, List<Period> steps) {
+        return reference.usual().others().keySet().stream()
+                .map(kind -> new OtherWorkRule(kind, reference, steps, Period.select(steps, kind), List.of()))
+                .flatMap(rule -> rule.find().or(rule::findStop).stream())
+                .min(Comparator.comparing((Found each) -> !each.harm().sure())
+                        .thenComparing(each -> each.harm().symptom()));
+    }
+
+    /** Returns harm that has lasted for two minutes, or for one if most of the work is lost. */
+    public Optional<Found> find() {
+        return Stream.of(Symptom.FAILS, Symptom.REJECTS, Symptom.ABANDONED)
+                .flatMap(symptom -> findOnOperations(each -> findLoss(symptom, each)).stream())
+                .findFirst()
+                .or(() -> findLasting(HarmRule.LASTING_STEPS));
+    }
+
+    /** Returns a sign of harm that needs more time to be confirmed. */
+    public Optional<Harm> findSuspicion() {
+        return findLasting(SURE_STEPS).map(Found::harm).or(() -> findOnOperations(this::findNoSuccess)
+                .map(Found::harm));
+    }
+
+    private Optional<Found> findLasting(int stepsMin) {
+        return findOnOperations(each -> findFailures(each, stepsMin))
+                .or(() -> findOnOperations(each -> findSlowness(each, stepsMin)));
+    }
+
+    /** Names the operation if the harm is limited to one. */
+    private Optional<Found> findOnOperations(Function<String, Optional<Found>> rule) {
+        List<Found> single = own.stream()
+                .flatMap(each -> each.operations().names().stream())
+                .distinct()
+                .filter(each -> !each.equals(Period.UNMATCHED))
+                .flatMap(each -> rule.apply(each).stream())
+                .toList();
+        Optional<Found> largest =
+                single.stream().max(Comparator.comparingLong(each -> each.harm().count()));
+        return single.size() == 1 ? largest : rule.apply(Period.ALL).or(() -> largest);
+    }
+
+    private Optional<Window> findWindow(String operation, int stepsMin, double eventsMin, Symptom symptom) {
+        // A burst reaches into each third of a later window, but it has ended by then.
+        Work newest = Work.NONE;
+        for (int i = own.size() - 1; i >= 0 && newest.all() == 0; i--)
+            newest = own.get(i).get(operation);
+        if (symptom.count(newest) == 0) return Optional.empty();
+        return Window.find(own, reference.stepsPerReport(), stepsMin, eventsMin, each -> symptom.count(each.get(operation)));
+    }
+
+    private int countEventsMin() {
+        return kind == WorkKind.RUNS ? RUNS_MIN : EVENTS_MIN;
+    }
+
+    /** Finds that a symptom has replaced most successes. */
+    private Optional<Found> findLoss(Symptom symptom, String operation) {
+        return findWindow(operation, SURE_STEPS, countEventsMin(), symptom).flatMap(window -> {
+            Figures figures = new Figures(operation, window.steps().size());
+            double rise = symptom == Symptom.FAILS ? MOST : REFUSED_RISE;
+            double limit = kind.isRetried() ? rise : rise + figures.measureWorst(symptom);
+            Predicate<Work> isHarm = work -> symptom.measureShare(work) >= limit;
+            boolean holds = figures.isComparable()
+                    && window.holds(operation, isHarm)
+                    && 2 * figures.now.done() < figures.expectSuccesses()
+                    && figures.isLimitedToCanaries(symptom)
+                    && figures.hasMoreFailures(1);
+            return holds ? Optional.of(figures.report(symptom, window, isHarm, true)) : Optional.empty();
+        });
+    }
+
+    /** Finds that a part of the work keeps failing. */
+    private Optional<Found> findFailures(String operation, int stepsMin) {
+        double eventsMin = countEventsMin() * (kind.isRetried() ? ATTEMPTS : 1.0) * stepsMin / HarmRule.LASTING_STEPS;
+        return findWindow(operation, stepsMin, eventsMin, Symptom.FAILS).flatMap(window -> {
+            Figures figures = new Figures(operation, window.steps().size());
+            double limit =
+                    figures.measureWorst(Symptom.FAILS) + (canaries.isEmpty() ? HarmRule.INCIDENT_RISE : CANARY_RISE);
+            Predicate<Work> isHarm = work -> Symptom.FAILS.measureShare(work) >= limit;
+            boolean holds = figures.isComparable()
+                    && window.holds(operation, isHarm)
+                    && figures.outgrowsUsualFailures()
+                    && figures.isLimitedToCanaries(Symptom.FAILS)
+                    && figures.hasMoreFailures(LASTING_GROWTH);
+            return holds ? Optional.of(figures.report(Symptom.FAILS, window, isHarm, false)) : Optional.empty();
+        });
+    }
+
+    /** Work that arrives in batches may fail without lasting. */
+    private Optional<Found> findNoSuccess(String operation) {
+        Figures figures = new Figures(operation, own.size());
+        return figures.now.done() == 0 && figures.now.errors() >= RUNS_MIN && figures.hasMoreFailures(1)
+                ? Optional.of(new Found(figures.toHarm(Symptom.FAILS, false), own.size()))
+                : Optional.empty();
+    }
+
+    private Optional<Found> findSlowness(String operation, int stepsMin) {
+        Work usual = reference.usual().get(operation);
+        double limit = Math.max(SLOWER_FACTOR * usual.meanSeconds(), usual.meanSeconds() + SLOWER_SECONDS);
+        Predicate<Work> isSlow = work -> work.meanSeconds() >= limit;
+        // Another mix of operations is no slowdown.
+        if (!kind.isAwaited()
+                || operation.equals(Period.ALL)
+                || !reference.covers(operation)
+                || isSlow.test(reference.latest().get(operation))) return Optional.empty();
+        return Window.find(own, reference.stepsPerReport(), stepsMin, HarmRule.REQUESTS_MIN, each -> each.get(operation)
+                        .timed())
+                .filter(window -> window.holds(operation, isSlow))
+                .flatMap(window -> {
+                    Figures figures = new Figures(operation, window.steps().size());
+                    double mean = figures.now.meanSeconds();
+                    if (2 * figures.others.meanSeconds() > mean) return Optional.empty();
+                    long count = Math.round(figures.now.timed());
+                    return Optional.of(new Found(
+                            new Harm(Symptom.SLOWS, operation, List.of(), usual.meanSeconds(), mean, count, false, kind),
+                            window.countStepsSinceOnset(step -> isSlow.test(step.get(operation)))));
+                });
+    }
+
+    /** Finds that an operation which had work in each minute of the last hour has none, while the instances go on reporting. */
+    private Optional<Found> findStop() {
+        return reference.usual().operations().names().stream()
+                .filter(each -> reference.steadyOperations().contains(each) && reference.covers(each))
+                .flatMap(each -> findStop(each).stream())
+                .findFirst();
+    }
+
+    private Optional<Found> findStop(String operation) {
+        double perStep = reference.usual().get(operation).done() / reference.usual().steps();
+        if (reference.latest().get(operation).done() == 0) return Optional.empty();
+        return Window.find(
+                        own, reference.stepsPerReport(), HarmRule.LASTING_STEPS, HarmRule.SILENCED_REQUESTS_MIN, any -> perStep)
+                .filter(window -> window.holds(operation, work -> work.all() == 0)
+                        && window.holds(part -> part.isHeard() && part.knowsOperations() && !part.incomplete()))
+                .map(window -> new Found(
+                        new Harm(Symptom.SILENT, operation, List.of(), perStep * window.steps().size(), 0, 0, false, kind),
+                        window.countStepsSinceOnset(step -> step.get(operation).all() == 0)));
+    }
+
+    /** The work of one operation in the newest steps, and what it is compared with. */
+    private final class Figures {
+        final String operation;
+        final int steps;
+        final Work now;
+        final Work others;
+        final Work usual;
+
+        Figures(String operation, int steps) {
+            this.operation = operation;
+            this.steps = steps;
+            now = Period.total(Period.takeNewest(own, steps), each -> each.get(operation));
+            others = canaries.isEmpty()
+                    ? Work.NONE
+                    : Period.total(Period.takeNewest(all, steps), each -> each.get(operation))
+                            .minus(now);
+            usual = reference.covers(operation) ? reference.usual().get(operation) : others;
+        }
+
+        /** Returns whether this work is known to succeed without the value, earlier or on other instances. */
+        boolean isComparable() {
+            return usual.done() >= EVENTS_MIN;
+        }
+
+        /** The write may be an attempt to end an incident. */
+        double measureWorst(Symptom symptom) {
+            Work latest = canaries.isEmpty()
+                    ? reference.latest().get(operation)
+                    : reference.latest().limitTo(canaries).total();
+            double share = symptom.measureShare(usual);
+            return latest.all() < LATEST_EVENTS_MIN ? share : Math.max(share, symptom.measureShare(latest));
+        }
+
+        double expectSuccesses() {
+            Period before = reference.usual();
+            if (!reference.covers(operation))
+                return others.done() * canaries.size() / Period.sumNewest(all, steps).instances().names().size();
+            double expected = usual.done() * steps / before.steps();
+            if (canaries.isEmpty()) return expected;
+            double share = before.limitTo(canaries).total().done() / before.total().done();
+            return expected * (share > 0 ? share : Math.min(1, canaries.size() * before.steps() / before.exposure()));
+        }
+
+        boolean outgrowsUsualFailures() {
+            return now.errors() > LASTING_GROWTH * Symptom.FAILS.measureShare(usual) * now.all()
+                    || 2 * now.done() < now.errors() / ATTEMPTS;
+        }
+
+        boolean isLimitedToCanaries(Symptom symptom) {
+            return others.all() < EVENTS_MIN || 2 * symptom.measureShare(others) < symptom.measureShare(now)
+                    // The others may be retrying a message of their own.
+                    || (kind.isRetried() && now.done() == 0 && others.done() >= EVENTS_MIN);
+        }
+
+        /** Returns whether the application has gained at least half of these failures, beyond a multiple of its latest ones. */
+        boolean hasMoreFailures(double growth) {
+            if (!kind.isRetried()) return true;
+            double before = Math.max(measureFailureRate(reference.usual()), growth * measureFailureRate(reference.latest()));
+            return now.errors() + others.errors() - before * steps >= MOST * now.errors();
+        }
+
+        private double measureFailureRate(Period period) {
+            return period.get(operation).errors() / Math.max(1, period.steps());
+        }
+
+        Found report(Symptom symptom, Window window, Predicate<Work> isHarm, boolean sure) {
+            return new Found(
+                    toHarm(symptom, sure), window.countStepsSinceOnset(step -> isHarm.test(step.get(operation))));
+        }
+
+        Harm toHarm(Symptom symptom, boolean sure) {
+            return new Harm(
+                    symptom,
+                    operation,
+                    List.of(),
+                    symptom.count(usual) / Math.max(1, usual.all()),
+                    symptom.measureShare(now),
+                    Math.round(now.all()),
+                    sure,
+                    kind);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package dev.attune.health.bake;
+
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Symptom;
+import dev.attune.health.work.Work;
+import dev.attune.health.work.WorkKind;
+import java.util.List;
+import java.util.Optional;
+
+/** Says what the work other than HTTP requests shows after a write that was not found harmful. Idle and unknown work shows nothing. */
+record OtherWorkSummary(Period usual, Period after) {
+    private static final int SUCCESSES_MIN = 10;
+    private static final int FAILURES_MIN = 5;
+
+    /** Returns the figures of each kind that was seen to succeed. */
+    List<String> listEvidence() {
+        return WorkKind.OTHERS.stream()
+                .filter(kind -> after.select(kind).total().done() >= SUCCESSES_MIN
+                        && !after.select(kind).incomplete())
+                .map(kind -> {
+                    Work now = after.select(kind).total();
+                    Work before = usual.select(kind).total();
+                    return Math.round(now.all()) + " " + kind.noun() + ", " + formatFailures(now) + " failed"
+                            + (before.all() == 0 ? "" : " (before: " + formatFailures(before) + ")");
+                })
+                .toList();
+    }
+
+    private static String formatFailures(Work work) {
+        return Harm.formatShare(Symptom.FAILS.measureShare(work));
+    }
+
+    /** Returns the failures of an operation that rule out good news, although they did not last or lack a reference. */
+    Optional<String> findDoubt() {
+        for (WorkKind kind : WorkKind.OTHERS)
+            for (String operation : after.select(kind).operations().names()) {
+                Work now = after.select(kind).get(operation);
+                Work before = usual.select(kind).get(operation);
+                boolean failedBefore = before.errors() > before.done();
+                if (now.errors() >= FAILURES_MIN && (now.done() == 0 || (now.errors() > now.done() && !failedBefore && !kind.isRetried())))
+                    return Optional.of(Math.round(now.errors()) + " of " + Math.round(now.all()) + " "
+                            + kind.describe(operation.equals(Period.UNMATCHED) ? Period.ALL : operation)
+                            + " failed, which began before the write or did not last");
+            }
+        return Optional.empty();
+    }
+}

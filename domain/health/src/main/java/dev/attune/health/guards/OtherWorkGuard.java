@@ -1,0 +1,107 @@
+package dev.attune.health.guards;
+
+import dev.attune.health.bake.Harm;
+import dev.attune.health.bake.HarmRule;
+import dev.attune.health.bake.OtherWorkRule;
+import dev.attune.health.guards.StageReview.Concern;
+import dev.attune.health.verdict.GuardVerdict;
+import dev.attune.health.verdict.StageVerdict;
+import dev.attune.health.verdict.Verdict;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Reference;
+import dev.attune.health.work.Symptom;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.Work;
+import dev.attune.health.work.WorkKind;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the default guards see in the work other than HTTP requests. Beside requests, only its harm counts: idle work makes no stage wait.
+ *
+ * @param results one for each kind of which the canaries had work
+ * @param sharedHarm the harm to the whole application; empty for none
+ * @param replacesRequests whether the application has only such work, which the canaries must then be seen to do
+ */
+public record OtherWorkGuard(List<Result> results, Optional<Harm> sharedHarm, boolean replacesRequests) {
+    /** That of an application without other work. */
+    public static final OtherWorkGuard NONE = new OtherWorkGuard(List.of(), Optional.empty(), false);
+
+    private static final int SUCCESSES_MIN = 8;
+
+    /**
+     * The result for one kind.
+     *
+     * @param symptom empty if the verdict is {@code OK}
+     */
+    public record Result(GuardVerdict tile, Optional<Symptom> symptom, boolean sawSuccess) {}
+
+    /** Reads the steps since the canaries got the release. Must be called in each step. */
+    static OtherWorkGuard read(TrafficLog log, Reference before, Collection<String> canaries, long changedStep) {
+        List<Period> steps = log.readSince(changedStep + 1);
+        List<Result> results = new ArrayList<>();
+        for (WorkKind kind : WorkKind.OTHERS) {
+            List<Period> own = log.follow(kind, canaries, changedStep + 1);
+            Work work = Period.total(own, Period::total);
+            if (work.all() > work.unknown())
+                results.add(evaluate(kind, OtherWorkRule.ofCanaries(kind, before, steps, own, canaries), work, own.size()));
+        }
+        boolean hasRequests = before.usual().total().all() + Period.total(steps, Period::total).all() > 0;
+        return new OtherWorkGuard(
+                results,
+                OtherWorkRule.findOnAll(before, steps).map(HarmRule.Found::harm).filter(each -> !each.mayBeIdleness()),
+                !hasRequests && (!results.isEmpty() || before.coversAnyKind()));
+    }
+
+    private static Result evaluate(WorkKind kind, OtherWorkRule rule, Work work, int steps) {
+        Optional<Harm> harm = rule.find().map(HarmRule.Found::harm);
+        Optional<Harm> sign = harm.or(rule::findSuspicion);
+        Verdict verdict = harm.isPresent() ? Verdict.REGRESSION : sign.isPresent() ? Verdict.INCONCLUSIVE : Verdict.OK;
+        String reason = sign.map(each -> each.describe() + (harm.isPresent() ? "" : ", but this is not certain yet"))
+                .orElse(Math.round(work.done()) + " of " + Math.round(work.all()) + " " + kind.noun() + " succeeded");
+        return new Result(
+                new GuardVerdict(kind.noun(), verdict, Double.NaN, Double.NaN, Double.NaN, Double.NaN, steps, reason),
+                sign.map(Harm::symptom),
+                work.done() >= SUCCESSES_MIN);
+    }
+
+    /** Returns a review that counts this work as the HTTP guards count requests. */
+    StageReview applyTo(StageReview review, List<GuardSpec> guards, boolean isBesideDeployment) {
+        StageVerdict stage = review.stage();
+        for (Result each : results) {
+            GuardVerdict tile = each.tile;
+            stage = stage.with(tile, false);
+            if (!isBesideDeployment && each.symptom.filter(symptom -> isEnforced(symptom, guards)).isPresent())
+                stage = raise(stage, tile.verdict(), tile.reason());
+        }
+        Optional<Harm> shared = sharedHarm.filter(each -> isEnforced(each.symptom(), guards));
+        if (shared.isPresent() && stage.verdict().compareTo(Verdict.INCONCLUSIVE) <= 0 && review.concern() == Concern.NONE)
+            return new StageReview(
+                    raise(stage, Verdict.INCONCLUSIVE, "on all instances together, " + shared.get().describe()),
+                    Concern.HELD,
+                    review.charts());
+        if (replacesRequests && isEnforced(Symptom.SILENT, guards) && results.stream().noneMatch(Result::sawSuccess))
+            stage = stage.atLeast(Verdict.INCONCLUSIVE, "the canaries have completed too little work");
+        return new StageReview(stage, review.concern(), review.charts());
+    }
+
+    /** A sign of harm says more than any other reason to wait. */
+    private static StageVerdict raise(StageVerdict stage, Verdict verdict, String reason) {
+        return verdict.compareTo(stage.verdict()) >= 0 ? new StageVerdict(verdict, reason, stage.tiles()) : stage;
+    }
+
+    /** Returns whether a critical guard checks requests for such a symptom. Any of them needs work to compare. */
+    private static boolean isEnforced(Symptom symptom, List<GuardSpec> guards) {
+        return guards.stream()
+                .anyMatch(each -> each instanceof GuardSpec.Http http
+                        && http.guard().critical()
+                        && switch (symptom) {
+                            case FAILS -> http.aspect() == GuardSpec.Http.Aspect.ERRORS;
+                            case SLOWS -> http.aspect() == GuardSpec.Http.Aspect.LATENCY;
+                            case REJECTS, ABANDONED -> http.aspect() == GuardSpec.Http.Aspect.THROUGHPUT;
+                            default -> true;
+                        });
+    }
+}

@@ -1,0 +1,93 @@
+package dev.attune.health.work;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Reads operations and outcomes from the labels that libraries give their timers. */
+final class WorkLabels {
+    /** Spring Kafka appends the number of the consumer thread, and begins a generated id with a package. */
+    private static final Pattern KAFKA_AFFIXES = Pattern.compile("^org\\.springframework\\.kafka\\.|-\\d+$");
+
+    private static final List<String> GRPC_PROBES = List.of("grpc.health.", "grpc.reflection.");
+
+    private WorkLabels() {}
+
+    /** Returns the value of the first of these labels that a series has; empty for none. */
+    private static String find(Map<String, String> labels, String... names) {
+        for (String each : names) if (!labels.getOrDefault(each, "").isEmpty()) return labels.get(each);
+        return "";
+    }
+
+    /** Names an operation by a noun and the first of some labels. */
+    static Function<Map<String, String>, String> nameBy(String noun, String... names) {
+        return labels -> ("the " + noun + " " + find(labels, names)).strip();
+    }
+
+    static String nameKafkaListener(Map<String, String> labels) {
+        return "the listener "
+                + KAFKA_AFFIXES
+                        .matcher(find(labels, "spring_kafka_listener_id", "name"))
+                        .replaceAll("");
+    }
+
+    static String nameMethod(Map<String, String> labels) {
+        String service = find(labels, "rpc_service", "service");
+        String method = (service.isEmpty() ? "" : service + "/") + find(labels, "rpc_method", "method");
+        return GRPC_PROBES.stream().anyMatch(method::startsWith) ? "" : "the method " + method;
+    }
+
+    static String nameJob(Map<String, String> labels) {
+        String type = find(labels, "code_namespace");
+        return "the job " + type.substring(type.lastIndexOf('.') + 1) + "." + find(labels, "code_function");
+    }
+
+    /** Reads the {@code result} of Spring's plain timers, or else the {@code error} that every observation has. */
+    static WorkOutcome readSpringResult(Map<String, String> labels) {
+        String result = find(labels, "result", "error");
+        if (result.isEmpty()) return WorkOutcome.UNKNOWN;
+        return result.equals("success") || result.equals("none") ? WorkOutcome.DONE : WorkOutcome.FAILED;
+    }
+
+    /** Reads the outcome of a scheduled task or a GraphQL request. */
+    static WorkOutcome readSpringOutcome(Map<String, String> labels) {
+        return switch (find(labels, "graphql_outcome", "outcome")) {
+            case "SUCCESS" -> WorkOutcome.DONE;
+            case "REQUEST_ERROR" -> WorkOutcome.REFUSED;
+            case "ERROR", "INTERNAL_ERROR" -> WorkOutcome.FAILED;
+            default -> WorkOutcome.UNKNOWN;
+        };
+    }
+
+    /** Reads OpenTelemetry's label, which only failures have. */
+    static WorkOutcome readErrorType(Map<String, String> labels) {
+        return find(labels, "error_type").isEmpty() ? WorkOutcome.DONE : WorkOutcome.FAILED;
+    }
+
+    /** Reads a gRPC status by its name or number. Other protocols may have no label for their failures. */
+    static WorkOutcome readRpcStatus(Map<String, String> labels) {
+        String status = find(labels, "grpc_status_code", "statusCode", "rpc_grpc_status_code");
+        if (!status.isEmpty()) return readGrpcStatus(status);
+        return labels.containsKey("error_type") ? WorkOutcome.FAILED : readSpringResult(labels);
+    }
+
+    /** Reads OpenTelemetry's newer labels, in which every protocol marks its failures. */
+    static WorkOutcome readRpcCall(Map<String, String> labels) {
+        String status = find(labels, "rpc_response_status_code");
+        return find(labels, "rpc_system_name").equals("grpc") && !status.isEmpty()
+                ? readGrpcStatus(status)
+                : readErrorType(labels);
+    }
+
+    private static WorkOutcome readGrpcStatus(String status) {
+        return switch (status) {
+            case "OK", "0" -> WorkOutcome.DONE;
+            case "CANCELLED", "1" -> WorkOutcome.ABANDONED;
+            case "UNAVAILABLE", "14" -> WorkOutcome.UNAVAILABLE;
+            case "UNKNOWN", "2", "DEADLINE_EXCEEDED", "4", "UNIMPLEMENTED", "12", "INTERNAL", "13", "DATA_LOSS", "15" ->
+                WorkOutcome.FAILED;
+            default -> WorkOutcome.REFUSED;
+        };
+    }
+}

@@ -17,6 +17,8 @@ public record HarmList(List<Entry> findings) {
             @JsonPropertyDescription("The figures before and after.") String figures,
             @JsonPropertyDescription("dies, unready, fails, rejects, abandoned, redirects, silent, slows or new-error")
                     String kind,
+            @JsonPropertyDescription("The work that is harmed, and that the chart counts: messages, calls, queries, runs or operations; absent for HTTP requests.")
+                    @Nullable String work,
             @JsonPropertyDescription("Such as why the write was not undone automatically.") @Nullable String remark,
             @JsonPropertyDescription("The writes that took effect before the harm began, oldest first.")
                     List<Suspect> writes,
@@ -45,7 +47,7 @@ public record HarmList(List<Entry> findings) {
     public record Point(
             @JsonPropertyDescription("The end of the step.") String time,
             long succeeded,
-            @JsonPropertyDescription("5xx responses.") long failed,
+            @JsonPropertyDescription("5xx responses, or other work that failed.") long failed,
             @JsonPropertyDescription("Redirects, 4xx responses and abandoned requests.") long other,
             @JsonPropertyDescription("Absent without a successful request.") @Nullable Double meanMillis,
             long errorLines) {}

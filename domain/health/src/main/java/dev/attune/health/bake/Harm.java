@@ -57,7 +57,7 @@ public record Harm(
     /** Returns whether it is of a kind for an automatic undo. 4xx responses and redirects must be sure, because clients cause waves of them. */
     boolean isUndoable() {
         return switch (symptom) {
-            case FAILS, ABANDONED, SILENT, SLOWS -> instances.isEmpty();
+            case FAILS, ABANDONED, SILENT, SLOWS -> instances.isEmpty() && !mayBeIdleness();
             case DIES, UNREADY, REJECTS, REDIRECTS -> sure;
             case NEW_ERROR -> false;
         };

@@ -125,12 +125,20 @@ public final class HarmRule {
     public Optional<Found> find(ErrorHistory errors) {
         Optional<Found> ofRequests = findOnRequests();
         if (ofRequests.filter(each -> each.harm.sure()).isPresent()) return ofRequests;
-        Optional<Found> ofOtherWork = OtherWorkRule.findOnAll(reference, steps);
+        Optional<Found> ofOtherWork = isBrief
+                ? OtherWorkRule.findIncident(reference, steps)
+                : OtherWorkRule.findOnAll(reference, steps, this::isExcused);
         return ofOtherWork
                 .filter(each -> each.harm.sure())
                 .or(() -> ofRequests)
                 .or(() -> ofOtherWork)
                 .or(() -> findNewError(errors));
+    }
+
+    private boolean isExcused(Harm harm) {
+        Work now = Period.sumNewest(steps, SURE_STEPS).select(harm.kind()).get(harm.subject());
+        return excuse.covers(harm.symptom())
+                || (harm.symptom() == Symptom.FAILS && 2 * count(Symptom.FAILS, now) < now.errors());
     }
 
     private Optional<Found> findOnRequests() {

@@ -18,7 +18,9 @@ final class HarmSpread {
     private record Excess(double amount, double requests) {}
 
     /** Returns whether one instance accounts for the harm, while others do their work as usual. */
-    static boolean isConfined(Harm harm, Period now, Period usual) {
+    static boolean isConfined(Harm harm, Period ofAllKinds, Period usualOfAllKinds) {
+        Period now = ofAllKinds.select(harm.kind());
+        Period usual = usualOfAllKinds.select(harm.kind());
         if (harm.symptom() == Symptom.UNREADY) return harm.after() == 1 && harm.count() > 1;
         List<Excess> all = now.instances().names().stream()
                 .map(each -> measure(

@@ -39,7 +39,7 @@ public final class IncidentRule {
             if (found.isEmpty()) continue;
             Harm harm = found.get().harm();
             Period now = Period.sumNewest(steps, Math.max(found.get().stepsSinceOnset() + 1, recent.stepsPerReport()));
-            return Optional.of(new Incident(harm, countServing(now) == 1 || HarmSpread.isConfined(harm, now, usual)));
+            return Optional.of(new Incident(harm, now.select(harm.kind()).countServing() == 1 || HarmSpread.isConfined(harm, now, usual)));
         }
         return Optional.empty();
     }
@@ -55,17 +55,11 @@ public final class IncidentRule {
         Period sum = Period.NONE;
         for (Period each : log.listHour()) {
             sum = Period.sum(List.of(sum, each));
-            if (sum.total().done() >= USUAL_REQUESTS_MIN) candidates.add(sum);
+            if (sum.sumKinds().done() >= USUAL_REQUESTS_MIN) candidates.add(sum);
         }
         // The hour may have begun with another incident.
         candidates.add(recent.usual());
         return candidates;
-    }
-
-    private static long countServing(Period now) {
-        return now.instances().names().stream()
-                .filter(each -> now.instances().get(each).all() > 0)
-                .count();
     }
 
     /**

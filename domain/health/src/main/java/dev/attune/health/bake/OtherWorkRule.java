@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  */
 public final class OtherWorkRule {
     private static final int SURE_STEPS = 6;
+    private static final int INCIDENT_STEPS = 3;
     private static final int EVENTS_MIN = 10;
     private static final int RUNS_MIN = 5;
     /** Spring Kafka tries a message this often by default. */
@@ -64,17 +65,36 @@ public final class OtherWorkRule {
 
     /** Returns the clearest harm to any other work of an application. */
     public static Optional<Found> findOnAll(Reference reference, List<Period> steps) {
-        return reference.usual().others().keySet().stream()
-                .map(kind -> new OtherWorkRule(kind, reference, steps, Period.select(steps, kind), List.of()))
+        return findOnAll(reference, steps, any -> false);
+    }
+
+    static Optional<Found> findOnAll(Reference reference, List<Period> steps, Predicate<Harm> isExcused) {
+        return listRules(reference, steps)
                 .flatMap(rule -> rule.find().or(rule::findStop).stream())
+                .filter(each -> !isExcused.test(each.harm()))
                 .min(Comparator.comparing((Found each) -> !each.harm().sure())
                         .thenComparing(each -> each.harm().symptom()));
+    }
+
+    /** Returns that most of some work has failed in the last moments. Work that is retried must have no success at all. */
+    static Optional<Found> findIncident(Reference reference, List<Period> steps) {
+        Period now = Period.sumNewest(steps, INCIDENT_STEPS);
+        return listRules(reference, steps)
+                .flatMap(rule -> rule.findOnOperations(each -> rule.findLoss(Symptom.FAILS, each, INCIDENT_STEPS)).stream())
+                .filter(each -> !each.harm().kind().isRetried()
+                        || now.select(each.harm().kind()).get(each.harm().subject()).done() == 0)
+                .findFirst();
+    }
+
+    private static Stream<OtherWorkRule> listRules(Reference reference, List<Period> steps) {
+        return reference.usual().others().keySet().stream()
+                .map(kind -> new OtherWorkRule(kind, reference, steps, Period.select(steps, kind), List.of()));
     }
 
     /** Returns harm that has lasted for two minutes, or for one if most of the work is lost. */
     public Optional<Found> find() {
         return Stream.of(Symptom.FAILS, Symptom.REJECTS, Symptom.ABANDONED)
-                .flatMap(symptom -> findOnOperations(each -> findLoss(symptom, each)).stream())
+                .flatMap(symptom -> findOnOperations(each -> findLoss(symptom, each, SURE_STEPS)).stream())
                 .findFirst()
                 .or(() -> findLasting(HarmRule.LASTING_STEPS));
     }
@@ -117,17 +137,18 @@ public final class OtherWorkRule {
     }
 
     /** Finds that a symptom has replaced most successes. */
-    private Optional<Found> findLoss(Symptom symptom, String operation) {
-        return findWindow(operation, SURE_STEPS, countEventsMin(), symptom).flatMap(window -> {
+    private Optional<Found> findLoss(Symptom symptom, String operation, int stepsMin) {
+        return findWindow(operation, stepsMin, countEventsMin(), symptom).flatMap(window -> {
             Figures figures = new Figures(operation, window.steps().size());
             double rise = symptom == Symptom.FAILS ? MOST : REFUSED_RISE;
-            double limit = kind.isRetried() ? rise : rise + figures.measureWorst(symptom);
+            double worst = kind.isRetried() ? 0 : figures.measureWorst(symptom);
+            double limit = worst + Math.max(HarmRule.INCIDENT_RISE, rise * (1 - worst));
             Predicate<Work> isHarm = work -> symptom.measureShare(work) >= limit;
             boolean holds = figures.isComparable()
                     && window.holds(operation, isHarm)
                     && 2 * figures.now.done() < figures.expectSuccesses()
                     && figures.isLimitedToCanaries(symptom)
-                    && figures.hasMoreFailures(1);
+                    && figures.areFailuresNew(1);
             return holds ? Optional.of(figures.report(symptom, window, isHarm, true)) : Optional.empty();
         });
     }
@@ -144,16 +165,16 @@ public final class OtherWorkRule {
                     && window.holds(operation, isHarm)
                     && figures.outgrowsUsualFailures()
                     && figures.isLimitedToCanaries(Symptom.FAILS)
-                    && figures.hasMoreFailures(LASTING_GROWTH);
+                    && figures.areFailuresNew(LASTING_GROWTH);
             return holds ? Optional.of(figures.report(Symptom.FAILS, window, isHarm, false)) : Optional.empty();
         });
     }
 
     /** Work that arrives in batches may fail without lasting. */
     private Optional<Found> findNoSuccess(String operation) {
-        Figures figures = new Figures(operation, own.size());
-        return figures.now.done() == 0 && figures.now.errors() >= RUNS_MIN && figures.hasMoreFailures(1)
-                ? Optional.of(new Found(figures.toHarm(Symptom.FAILS, false), own.size()))
+        Figures figures = new Figures(operation, Math.min(own.size(), SURE_STEPS));
+        return figures.now.done() == 0 && figures.now.errors() >= RUNS_MIN && figures.areFailuresNew(1)
+                ? Optional.of(new Found(figures.toHarm(Symptom.FAILS, false), figures.steps))
                 : Optional.empty();
     }
 
@@ -249,20 +270,50 @@ public final class OtherWorkRule {
         }
 
         boolean isLimitedToCanaries(Symptom symptom) {
-            return others.all() < EVENTS_MIN || 2 * symptom.measureShare(others) < symptom.measureShare(now)
-                    // The others may be retrying a message of their own.
-                    || (kind.isRetried() && now.done() == 0 && others.done() >= EVENTS_MIN);
+            if (others.all() < EVENTS_MIN || 2 * symptom.measureShare(others) < symptom.measureShare(now)) return true;
+            // The others may be retrying a message of their own.
+            return kind.isRetried()
+                    && now.done() == 0
+                    && (others.done() >= EVENTS_MIN || others.errors() < 2 * expectOtherFailures());
         }
 
-        /** Returns whether the application has gained at least half of these failures, beyond a multiple of its latest ones. */
-        boolean hasMoreFailures(double growth) {
+        private double expectOtherFailures() {
+            Period latest = reference.latest();
+            return scale(latest.total().errors() - latest.limitTo(canaries).total().errors(), latest);
+        }
+
+        /**
+         * Returns whether these are other failures than those of a message that was already being retried.
+         *
+         * @param growth by how much retries that had just begun may have grown
+         */
+        boolean areFailuresNew(double growth) {
             if (!kind.isRetried()) return true;
-            double before = Math.max(measureFailureRate(reference.usual()), growth * measureFailureRate(reference.latest()));
-            return now.errors() + others.errors() - before * steps >= MOST * now.errors();
+            double before = growth * scale(reference.latest().get(operation).errors(), reference.latest());
+            if (now.done() > 0) before = Math.max(before, scale(reference.usual().get(operation).errors(), reference.usual()));
+            return now.errors() + others.errors() - before >= MOST * now.errors() || (now.done() == 0 && haveFailuresSpread());
         }
 
-        private double measureFailureRate(Period period) {
-            return period.get(operation).errors() / Math.max(1, period.steps());
+        /** A poison message can move to another instance, but then the first one recovers. */
+        private boolean haveFailuresSpread() {
+            Period latest = reference.latest();
+            Period present = Period.sumNewest(all, Math.min(steps, INCIDENT_STEPS));
+            if (latest.get(operation).done() == 0) return false;
+            if (canaries.isEmpty()) return countFailing(present) > countFailing(latest) && countFailing(present) > 1;
+            Work before = latest.limitTo(canaries).total();
+            boolean hasMoved = 2 * others.errors() < expectOtherFailures() && countFailing(latest) == 1;
+            return !hasMoved && before.done() > 0 && (others.done() >= EVENTS_MIN || before.errors() == 0);
+        }
+
+        private static long countFailing(Period period) {
+            return period.instances().names().stream()
+                    .filter(each -> period.instances().get(each).errors() > 0)
+                    .count();
+        }
+
+        /** Converts a count of an earlier period to the length of this one. */
+        private double scale(double count, Period period) {
+            return count * steps / Math.max(1, period.steps());
         }
 
         Found report(Symptom symptom, Window window, Predicate<Work> isHarm, boolean sure) {

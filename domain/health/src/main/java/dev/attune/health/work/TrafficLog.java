@@ -302,6 +302,8 @@ public final class TrafficLog {
         // A few retried messages are usual, even if they are most of a step.
         if (now.errors() < (kind.isRetried() ? OUTAGE_RETRIES_MIN : OUTAGE_FAILURES_MIN) || blocks.isEmpty()) return false;
         Work usual = Period.total(blocks.stream().map(Block::period).toList(), each -> each.select(kind).total());
+        int usualSteps = blocks.stream().mapToInt(each -> each.period.select(kind).steps()).sum();
+        if (kind.isRetried() && 2 * now.done() * usualSteps > usual.done()) return false;
         return now.errors() / now.all() >= usual.errors() / usual.all() + OUTAGE_RISE;
     }
 
@@ -388,7 +390,9 @@ public final class TrafficLog {
         return new Reference(
                 end,
                 sum(parts),
-                sum(select(end - Math.max(LATEST_STEPS, stepsPerReport), end)),
+                withoutEndedFailures(
+                        sum(select(end - Math.max(LATEST_STEPS, stepsPerReport), end)),
+                        sum(select(end - stepsPerReport, end))),
                 resolution.millis() / 1_000.0,
                 stepsPerReport,
                 firstStep <= end - HOUR_STEPS,
@@ -396,6 +400,17 @@ public final class TrafficLog {
                 kinds.values().stream()
                         .flatMap(each -> each.listSteadySince(end - HOUR_STEPS))
                         .collect(Collectors.toUnmodifiableSet()));
+    }
+
+    /** Failures of other work that ended just before a write must not pass for retries, which would excuse those after it. */
+    private static Period withoutEndedFailures(Period latest, Period lastReport) {
+        Map<WorkKind, Period> kinds = new EnumMap<>(WorkKind.class);
+        latest.others().forEach((kind, each) -> {
+            Work last = lastReport.select(kind).total();
+            boolean haveEnded = each.total().errors() > 0 && last.errors() == 0 && last.done() > 0;
+            kinds.put(kind, haveEnded ? lastReport.select(kind) : each);
+        });
+        return latest.withOthers(kinds);
     }
 
     /** Keeps the time from a step until now out of later references, because the application was harmed in it. */

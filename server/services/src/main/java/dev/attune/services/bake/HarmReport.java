@@ -10,6 +10,7 @@ import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
 import dev.attune.health.bake.Harm;
 import dev.attune.health.work.Symptom;
+import dev.attune.health.work.WorkKind;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
@@ -183,6 +184,7 @@ public record HarmReport(
                 ApiValues.time(foundMillis),
                 harm.describe(),
                 harm.symptom().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                harm.kind() == WorkKind.REQUESTS ? null : harm.kind().name().toLowerCase(Locale.ROOT),
                 ApiValues.emptyToNull(remark),
                 suspects.stream()
                         .map(each -> new HarmList.Suspect(

@@ -371,12 +371,19 @@ public final class SignalCommands {
                         "The histogram that the default guards read, with its labels for the HTTP status and the route.")
         @Nullable String requests;
 
+        @Option(
+                names = "--work",
+                paramLabel = "METRIC,LABEL=FAILURE[,OPERATION]",
+                description =
+                        "A timer of the application's own work, with the label that marks a failure (or LABEL!=SUCCESS) and that of the operation.")
+        @Nullable String work;
+
         @Option(names = "--clear", description = "Remove all settings that no other option gives.")
         boolean clear;
 
         @Override
         public Integer call() {
-            ApiRequest request = keep.isEmpty() && targets.isEmpty() && label == null && requests == null && !clear
+            ApiRequest request = keep.isEmpty() && targets.isEmpty() && label == null && requests == null && work == null && !clear
                     ? ApiRequest.get(which.path().resolve("settings"))
                     : ApiRequest.json("PUT", which.path().resolve("settings"), mergeOptions());
             context.answer(context.client().call(request, SignalSettingsResponse.class), answer -> {
@@ -385,6 +392,7 @@ public final class SignalCommands {
                 answer.targets().forEach((instance, url) -> table.row("target", instance + " = " + url));
                 if (!answer.label().isEmpty()) table.row("label", answer.label());
                 if (answer.requests() != null) table.row("requests", answer.requests());
+                if (answer.work() != null) table.row("work", answer.work());
                 if (table.isEmpty()) return "no settings: the history of a metric starts with its first query\n";
                 if (context.printsForPeople()) return context.show(table);
                 // Earlier versions have no headings.
@@ -395,7 +403,7 @@ public final class SignalCommands {
 
         private SignalSettingsRequest mergeOptions() {
             if (clear || !context.enables(CompatibilityLevel.Behavior.METRIC_SETTINGS_MERGED))
-                return new SignalSettingsRequest(keep, targets, orEmpty(label), requests);
+                return new SignalSettingsRequest(keep, targets, orEmpty(label), requests, work);
             SignalSettingsResponse stored = context.client()
                     .call(ApiRequest.get(which.path().resolve("settings")), SignalSettingsResponse.class)
                     .body();
@@ -403,7 +411,8 @@ public final class SignalCommands {
                     keep.isEmpty() ? stored.keep() : keep,
                     targets.isEmpty() ? stored.targets() : targets,
                     label == null ? stored.label() : label,
-                    requests == null ? stored.requests() : requests);
+                    requests == null ? stored.requests() : requests,
+                    work == null ? stored.work() : work);
         }
     }
 }

@@ -90,9 +90,8 @@ public final class HarmRule {
         this.steps = steps;
         this.excuse = excuse;
         this.isBrief = isBrief;
-        // The durations of errors are unknown, but a 503 that is a timeout shows as work in progress.
         this.countsUnavailable = excuse == Excuse.SWITCH_OFF
-                ? reference.readProgress(Period.sumNewest(steps, SURE_STEPS)) == WorkProgress.STUCK
+                ? UnavailableResponses.areTimeouts(Period.sumNewest(steps, SURE_STEPS), reference)
                 : !excuse.isIntended();
     }
 
@@ -335,7 +334,8 @@ public final class HarmRule {
         for (Symptom symptom : List.of(Symptom.FAILS, Symptom.REJECTS, Symptom.REDIRECTS)) {
             if (ignores(symptom, operation)) continue;
             double before = count(symptom, usual.get(Period.UNMATCHED)) / usual.steps();
-            ToDoubleFunction<Period> excess = part -> count(symptom, part.get(Period.UNMATCHED)) - before * part.steps();
+            ToDoubleFunction<Period> excess =
+                    part -> count(symptom, part.get(Period.UNMATCHED)) - before * part.steps();
             // Far more of them are a scanner's.
             if (window.holds(part -> excess.applyAsDouble(part) > perStep * part.steps() / 2
                     && excess.applyAsDouble(part) < perStep * part.steps() * 2)) {

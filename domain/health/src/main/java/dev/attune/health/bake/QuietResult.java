@@ -14,6 +14,7 @@ import java.util.Optional;
 final class QuietResult {
     private static final String NO_LOG = "; no log arrived, so new errors were not checked";
     private static final double MOST = 0.5;
+    private static final double VISIBLE_RISE = 0.02;
     private static final double LOST_SHARE = 0.25;
     private static final double MAIN_OPERATION_SHARE = 0.2;
 
@@ -43,7 +44,7 @@ final class QuietResult {
             evidence.add(
                     0,
                     Math.round(after.total().all()) + " requests, " + describe(after.total()) + " (before: "
-                            + describe(usual.total()) + ")");
+                            + describe(usual.total()) + ")" + explainErrors());
         // Other work does not make up for requests that have stopped.
         boolean lacksEvidence = evidence.isEmpty() || reference.covers(Period.ALL);
         return findGap()
@@ -57,6 +58,15 @@ final class QuietResult {
                                 + (!reference.longHistory()
                                         ? "; too little history to check silence and new errors"
                                         : hasLog ? "" : NO_LOG)));
+    }
+
+    /** A visible rise of the errors needs a word on why it is no harm. */
+    private String explainErrors() {
+        double before = Symptom.FAILS.measureShare(usual.total());
+        if (!(Symptom.FAILS.measureShare(after.total()) >= before + VISIBLE_RISE)) return "";
+        return Symptom.FAILS.measureShare(end.total()) < before + VISIBLE_RISE
+                ? "; the errors have ended, although the write stayed"
+                : "; the errors were too few or too brief for a report";
     }
 
     /** Returns what is missing to compare the requests. */

@@ -3,6 +3,7 @@ package dev.attune.autopilot.signals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.config.instance.InstanceScope;
+import dev.attune.health.bake.IncidentRule;
 import dev.attune.health.canary.Visibility;
 import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
@@ -12,6 +13,7 @@ import dev.attune.signals.series.Steps;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +25,9 @@ public final class LeaderSurvey implements TrafficSurvey {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderSurvey.class);
     private static final String ASK = "survey";
+    private static final String ASK_INCIDENTS = "incidents";
     private static final String ALL = "all";
+    private static final String APPLICATIONS = "applications";
 
     private final SignalNode node;
     private final LeaderTraffic traffic;
@@ -32,6 +36,7 @@ public final class LeaderSurvey implements TrafficSurvey {
         this.node = node;
         this.traffic = new LeaderTraffic(node.signals());
         node.answer(ASK, (scope, asked) -> respond(scope, asked.path(ALL).asBoolean()));
+        node.answer(ASK_INCIDENTS, (scope, asked) -> listIncidents(scope.environment(), asked.path(APPLICATIONS)));
     }
 
     @Override
@@ -47,25 +52,55 @@ public final class LeaderSurvey implements TrafficSurvey {
                 .put("environment", scope.environment())
                 .put("application", all ? ALL : scope.application())
                 .put(ALL, all);
-        JsonNode response;
+        return ask(query)
+                .filter(response -> response.path("complete").asBoolean())
+                .map(response -> readApplications(response, Application.class));
+    }
+
+    @Override
+    public Map<String, Failure> findIncidents(String environment, Set<String> applications) {
+        ObjectNode query = Json.object()
+                .put("ask", ASK_INCIDENTS)
+                .put("environment", environment)
+                .put("application", ALL)
+                .putPOJO(APPLICATIONS, applications);
+        return ask(query)
+                .map(response -> readApplications(response, Failure.class))
+                .orElse(Map.of());
+    }
+
+    private Optional<JsonNode> ask(ObjectNode query) {
         try {
-            response = Json.tree(Futures.await(node.ask(Json.write(query))));
+            return Optional.of(Json.tree(Futures.await(node.ask(Json.write(query)))));
         } catch (AttuneException e) {
             LOG.debug("event=survey-failed", e);
             return Optional.empty();
         }
-        if (!response.path("complete").asBoolean()) return Optional.empty();
-        Map<String, Application> found = new TreeMap<>();
-        for (Map.Entry<String, JsonNode> each : response.path("applications").properties())
-            found.put(each.getKey(), Json.readLeniently(each.getValue(), Application.class));
-        return Optional.of(found);
+    }
+
+    private static <T extends Record> Map<String, T> readApplications(JsonNode response, Class<T> type) {
+        Map<String, T> found = new TreeMap<>();
+        for (Map.Entry<String, JsonNode> each : response.path(APPLICATIONS).properties())
+            found.put(each.getKey(), Json.readLeniently(each.getValue(), type));
+        return found;
+    }
+
+    private ObjectNode listIncidents(String environment, JsonNode names) {
+        long now = node.clock().millis();
+        ObjectNode response = Json.object();
+        ObjectNode applications = response.putObject(APPLICATIONS);
+        for (JsonNode name : names)
+            traffic.read(new InstanceScope(environment, name.asText()), now, IncidentRule::find)
+                    .ifPresent(found -> applications.putPOJO(
+                            name.asText(), new Failure(found.harm().describe(), found.isOnOneInstance())));
+        return response;
     }
 
     private ObjectNode respond(SignalScope wanted, boolean all) {
         long now = node.clock().millis();
         ObjectNode response =
                 Json.object().put("complete", traffic.sinceMillis() <= now - steps().times(HISTORY_STEPS));
-        ObjectNode applications = response.putObject("applications");
+        ObjectNode applications = response.putObject(APPLICATIONS);
         for (SignalScope each : all ? node.signals().listConnected() : List.of(wanted)) {
             if (!each.environment().equals(wanted.environment())) continue;
             Visibility visibility =

@@ -5,13 +5,20 @@ import dev.attune.health.canary.Visibility;
 import dev.attune.signals.series.Steps;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/** Asks the leader which applications a canary could judge. Any node can do that. Thread-safe; blocks. */
+/** Asks the leader which applications a canary could judge, and which are in an incident. Any node can do that. Thread-safe; blocks. */
 public interface TrafficSurvey {
     Steps steps();
 
     /** Returns the applications of a scope that have instances; empty if the leader is too new to know, or does not respond. */
     Optional<Map<String, Application>> run(InstanceScope scope);
+
+    /** Returns those of the applications that are worse than in their last hour; none if the leader does not respond. */
+    Map<String, Failure> findIncidents(String environment, Set<String> applications);
+
+    /** An {@link dev.attune.health.bake.Incident} in the form that travels between nodes. */
+    record Failure(String description, boolean isOnOneInstance) {}
 
     /** What the leader knows of one application. */
     record Application(int instances, Visibility visibility) {

@@ -75,8 +75,12 @@ public record UndoTarget(
     }
 
     List<FileEdit> toEdits() {
+        return toEdits(false);
+    }
+
+    List<FileEdit> toEdits(boolean keepsLaterValues) {
         return moves.stream()
-                .map(each -> FileEdit.undo(each.file(), each.before(), each.after()))
+                .map(each -> FileEdit.undo(each.file(), each.before(), each.after(), keepsLaterValues))
                 .toList();
     }
 }

@@ -45,8 +45,14 @@ public final class WriteUndoer {
      * The options of the release.
      *
      * @param strategy null for the default of the environment
+     * @param keepsLaterValues whether it leaves out the keys that a later write has changed, and does not fail
      */
-    public record Options(String message, boolean emergency, @Nullable WriteStrategy strategy) {}
+    public record Options(
+            String message, boolean emergency, @Nullable WriteStrategy strategy, boolean keepsLaterValues) {
+        public Options(String message, boolean emergency, @Nullable WriteStrategy strategy) {
+            this(message, emergency, strategy, false);
+        }
+    }
 
     public WriteUndoer(KeyspaceClient store, WritePipeline pipeline, ChangeService changes, Audit audit) {
         this.transactions = new Transactions(store);
@@ -124,7 +130,7 @@ public final class WriteUndoer {
     }
 
     public Delivered<Change> release(Principal caller, UndoTarget target, Options options) {
-        List<FileEdit> edits = target.toEdits();
+        List<FileEdit> edits = target.toEdits(options.keepsLaterValues);
         RollbackRules.requirePermissions(caller, edits, options.emergency);
 
         String id = changes.generateId();

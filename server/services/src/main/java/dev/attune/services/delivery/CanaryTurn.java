@@ -85,6 +85,15 @@ final class CanaryTurn {
         return WriteQueue.toKey(plan.environment(), id);
     }
 
+    /** Returns whether the write is in the queue, or was decided long ago as a scheduled change. */
+    boolean hasWaited() {
+        return own != null || isScheduled();
+    }
+
+    private boolean isScheduled() {
+        return !order.change().isEmpty() && RequestIdentity.find().isEmpty();
+    }
+
     /** Returns whether the write changes a key that is on a canary, or has waited for that reason. */
     boolean isBlockedOrQueued() {
         List<Long> locks = plan.listLocks().stream().map(RolloutLock::rollout).toList();
@@ -150,7 +159,8 @@ final class CanaryTurn {
         return keys;
     }
 
-    private SortedSet<String> listUsers() {
+    /** Returns the applications that use its files. */
+    SortedSet<String> listUsers() {
         if (users == null) users = parts.applications.listUsers(view, plan.files());
         return users;
     }
@@ -184,9 +194,7 @@ final class CanaryTurn {
                 ? RolloutKeys.record(plan.environment(), stage.orElseThrow().number())
                 : watched.get(watched.size() - 1).key();
         // The scheduler has other changes to release, and tries again in a second.
-        boolean isScheduled =
-                !order.change().isEmpty() && RequestIdentity.find().isEmpty();
-        if (!isScheduled && parts.turns.awaitChange(view, awaited)) throw view.outdated();
+        if (!isScheduled() && parts.turns.awaitChange(view, awaited)) throw view.outdated();
         // The writers that are away have had the rest of this attempt to come back.
         if (stage.isEmpty() && ahead.isEmpty()) return;
         // An optimistic attempt would be repeated, and look like a retry.

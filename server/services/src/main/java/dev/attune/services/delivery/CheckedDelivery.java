@@ -27,6 +27,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.DryRunVote;
+import dev.attune.services.pipeline.IncidentRepair;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.PreparedWrite;
@@ -115,6 +116,11 @@ public final class CheckedDelivery implements InstanceDelivery {
     }
 
     @Override
+    public Optional<IncidentRepair> findRepair(StoreView view, Order order) {
+        return new RepairAdmission(canaries, survey).find(view, order);
+    }
+
+    @Override
     public PreparedWrite prepare(StoreView view, Order order) {
         ReleaseGate.AdmittedPlan plan = order.plan();
         if (!plan.files().get(0).environment().delivery().protect()) return prepare(view, order, null);
@@ -130,7 +136,7 @@ public final class CheckedDelivery implements InstanceDelivery {
     private PreparedWrite prepare(StoreView view, Order order, @Nullable CanaryTurn canary) {
         ReleaseGate.AdmittedPlan plan = order.plan();
         if (!order.isUrgent()) turns.awaitTurn(view, plan);
-        if (canary != null)
+        if (canary != null || order.protection() == Protection.REPAIR)
             rollouts.findTuningStep(view, plan.environment(), plan.listLocks())
                     .ifPresent(step -> turns.displace(view, plan, step));
         if (order.strategy() == WriteStrategy.IMMEDIATE || !plan.allowsVote())
@@ -156,6 +162,8 @@ public final class CheckedDelivery implements InstanceDelivery {
             if (obstacle.isEmpty()) return prepareCanary(ballot);
             RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + obstacle.get());
         }
+        if (order.protection() == Protection.TURNS_OFF)
+            RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + "the write only turns switches off");
         boolean votesInRollout =
                 order.strategy() == WriteStrategy.ATOMIC || proposal.measure() > PROPOSAL_BYTES_MAX || !upgraded;
         if (votesInRollout && plan.allowsRollout()) {

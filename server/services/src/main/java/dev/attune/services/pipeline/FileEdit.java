@@ -19,8 +19,17 @@ import org.jspecify.annotations.Nullable;
 public sealed interface FileEdit {
     /** Returns the edit that undoes a write. It conflicts only with later writes of the same keys. */
     static FileEdit undo(Coordinate file, long before, long after) {
+        return undo(file, before, after, false);
+    }
+
+    /** @param keepsLaterValues see {@link RollbackIntent.Undo} */
+    static FileEdit undo(Coordinate file, long before, long after, boolean keepsLaterValues) {
         if (before == 0) return new Delete(file, after, false);
-        return new RollBack(file, after == 0 ? 0 : ReleaseMetadata.ANY_BASE, before, new RollbackIntent.Undo(after));
+        return new RollBack(
+                file,
+                after == 0 ? 0 : ReleaseMetadata.ANY_BASE,
+                before,
+                new RollbackIntent.Undo(after, keepsLaterValues));
     }
 
     Coordinate file();

@@ -51,7 +51,11 @@ public interface InstanceDelivery {
             Protection protection) {
         /** Returns whether the write waits for no other write. */
         public boolean isUrgent() {
-            return strategy == WriteStrategy.IMMEDIATE || plan.isUrgent() || protection == Protection.TURNS_OFF;
+            return strategy == WriteStrategy.IMMEDIATE || plan.isUrgent() || protection.isUrgent();
+        }
+
+        Order asRepair() {
+            return new Order(plan, strategy, change, replaced, restarts, Protection.REPAIR);
         }
     }
 
@@ -69,6 +73,11 @@ public interface InstanceDelivery {
      * that does not wait for its turn then has to deal only with rollouts.
      */
     void handOverOpenWrite(StoreView view, ReleaseGate.AdmittedPlan plan);
+
+    /** Returns the incident that a write of a protected environment may repair. It asks the leader. */
+    default Optional<IncidentRepair> findRepair(StoreView view, Order order) {
+        return Optional.empty();
+    }
 
     /** Returns the writes of an order, and how to commit them. Writes nothing. */
     PreparedWrite prepare(StoreView view, Order order);

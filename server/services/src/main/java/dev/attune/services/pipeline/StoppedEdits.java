@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The stopped edits of an environment, as one request sees them. Not thread-safe; blocks. */
@@ -87,6 +88,27 @@ final class StoppedEdits {
                         ErrorCode.FAILED_PRECONDITION,
                         file.file() + ": " + repeated.get().message());
         }
+    }
+
+    /** Returns whether an edit is known to repeat a part of one that was stopped, or that a rollout is still testing. */
+    static boolean isRepeatedBy(StoreView view, ResolvedEdit edit) {
+        FileSnapshot file = edit.snapshot();
+        Candidate write = new Candidate(
+                file.file(),
+                file.format(),
+                file.current() == 0 ? null : file.readCurrentContent(),
+                edit.bytes(),
+                SecretAliases.NONE);
+        Stream<StoppedWrite> stopped = view.range(StoppedWrite.all(file.file().environment())).stream()
+                .map(each -> Records.read(each.value(), StoppedWrite.class))
+                .filter(each -> each.file().equals(file.file()));
+        Stream<StoppedWrite> tested = file.pointer().stream()
+                .flatMap(pointer -> pointer.locks().stream())
+                .map(lock -> new StoppedWrite(
+                        file.file(), StoppedWrite.Kind.ROLLOUT, lock.former(), lock.release(), "", null, null));
+        return Stream.concat(stopped, tested)
+                .flatMap(stop -> compare(view, stop, write).stream())
+                .anyMatch(RepeatedParts.Entry::known);
     }
 
     /** Returns the parts of stopped edits that a write repeats. */

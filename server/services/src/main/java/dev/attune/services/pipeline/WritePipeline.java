@@ -214,7 +214,8 @@ public final class WritePipeline {
         VersionMerger.Mode mode =
                 strategy == WriteStrategy.IMMEDIATE ? VersionMerger.Mode.URGENT : VersionMerger.Mode.ORDINARY;
         Set<Long> replaced = admitter.findLaterRollouts(view, batch, false);
-        while (true) {
+        Optional<IncidentRepair> repair = Optional.empty();
+        for (boolean isFirst = true; ; isFirst = false) {
             ReleaseGate.AdmittedPlan plan = admitter.admit(view, batch, replaced, mode);
             if (strategy == WriteStrategy.CHECKED) plan = plan.intendIfRepeated();
             WriteStrategy chosen = strategy != null
@@ -229,6 +230,8 @@ public final class WritePipeline {
                     Set.copyOf(replaced),
                     restarts,
                     strategy == null ? Protection.of(plan) : Protection.NONE);
+            if (isFirst) repair = delivery.findRepair(view, order);
+            if (repair.isPresent()) order = order.asRepair();
             boolean endsMore = false;
             if (order.isUrgent()) {
                 delivery.handOverOpenWrite(view, plan);
@@ -237,7 +240,9 @@ public final class WritePipeline {
                                 || admitter.addOverlapping(plan, replaced)
                         : replaced.addAll(delivery.findWritesInFlight(view, plan));
             }
-            if (!endsMore) return delivery.prepare(view, order);
+            if (endsMore) continue;
+            PreparedWrite write = delivery.prepare(view, order);
+            return repair.map(each -> each.mark(write, audit)).orElse(write);
         }
     }
 

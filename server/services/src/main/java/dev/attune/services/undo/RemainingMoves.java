@@ -28,7 +28,11 @@ public record RemainingMoves(StoreView view, FileSnapshot.SettingsCache cache, D
         if (move.after() == 0) return hasValuesOf(file, move.before());
         try {
             return Restoration.undo(
-                            file, file.readRelease(move.before()), file.readRelease(move.after()), declared.of(file))
+                            file,
+                            file.readRelease(move.before()),
+                            file.readRelease(move.after()),
+                            declared.of(file),
+                            false)
                     .isEmpty();
         } catch (AttuneException e) {
             // The undo reports a conflict or a pruned release.

@@ -31,7 +31,7 @@ public record Restoration(StoredRelease content, TuningEffect tuning) {
         StoredRelease earlier = snapshot.readRelease(release);
         if (intent instanceof RollbackIntent.Undo undo && undo.release() > 0) {
             StoredRelease written = snapshot.readRelease(undo.release());
-            return undo(snapshot, earlier, written, declared)
+            return undo(snapshot, earlier, written, declared, undo.keepsLaterValues())
                     .orElseThrow(() -> new AttuneException(
                             ErrorCode.CONFLICT,
                             "Nothing was rolled back, because a later write has changed "
@@ -56,7 +56,11 @@ public record Restoration(StoredRelease content, TuningEffect tuning) {
 
     /** The content before the write is a layer over the current one, with the keys of the write. Empty if all of them are back. */
     static Optional<Restoration> undo(
-            FileSnapshot snapshot, StoredRelease before, StoredRelease after, FileTuning declared) {
+            FileSnapshot snapshot,
+            StoredRelease before,
+            StoredRelease after,
+            FileTuning declared,
+            boolean keepsLaterValues) {
         if (snapshot.current() == 0) throw refuse("the file has been deleted since");
         StoredRelease current = snapshot.readRelease(snapshot.current());
         Document old = snapshot.parse(before);
@@ -71,7 +75,8 @@ public record Restoration(StoredRelease content, TuningEffect tuning) {
         if (!byDeclared && after.release().kind() != ReleaseKind.NORMAL)
             changed = changed.intersect(KeySet.between(written, now));
         KeySet unlike = KeySet.between(byDeclared ? declared.parseDeclared(before) : old, untuned);
-        KeySet disputed = changed.isWholeFile() && !unlike.isEmpty() ? changed : changed.intersect(unlike);
+        KeySet overwritten = changed.isWholeFile() && !unlike.isEmpty() ? changed : changed.intersect(unlike);
+        KeySet disputed = keepsLaterValues && !changed.isWholeFile() ? KeySet.NONE : overwritten;
         // Only lists and texts are merged by lines, which cannot see a declared value below a tuned one.
         KeySet single = disputed.without(disputed.retainLists(old)).without(disputed.retainLists(written));
         if (!single.isEmpty()

@@ -23,6 +23,7 @@ public sealed interface RollbackIntent {
      * Undoes the write that replaced that release.
      *
      * @param release the release of the write; 0 if it deleted the file
+     * @param keepsLaterValues whether keys that a later write has changed keep their values. Otherwise they are a conflict
      */
-    record Undo(long release) implements RollbackIntent {}
+    record Undo(long release, boolean keepsLaterValues) implements RollbackIntent {}
 }

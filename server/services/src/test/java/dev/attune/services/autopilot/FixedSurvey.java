@@ -4,6 +4,7 @@ import dev.attune.config.instance.InstanceScope;
 import dev.attune.signals.series.Steps;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A leader that knows the applications that a test has told it about. */
@@ -18,5 +19,10 @@ public final class FixedSurvey implements TrafficSurvey {
     @Override
     public Optional<Map<String, Application>> run(InstanceScope scope) {
         return Optional.of(Map.copyOf(applications));
+    }
+
+    @Override
+    public Map<String, Failure> findIncidents(String environment, Set<String> names) {
+        return Map.of();
     }
 }

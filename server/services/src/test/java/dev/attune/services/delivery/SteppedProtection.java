@@ -19,6 +19,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.DryRunVote;
+import dev.attune.services.pipeline.IncidentRepair;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.PreparedWrite;
@@ -26,6 +27,7 @@ import dev.attune.services.pipeline.ReleaseGate;
 import dev.attune.services.subscribe.ProposedWrite;
 import dev.attune.signals.series.Steps;
 import dev.attune.store.Command;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +42,9 @@ import java.util.function.Supplier;
  * write returns when its rollout is stored, and fails at once if it would have to wait.
  */
 public final class SteppedProtection implements InstanceDelivery {
+    /** The applications that the leader finds in an incident. */
+    public final Map<String, TrafficSurvey.Failure> incidents = new ConcurrentHashMap<>();
+
     private final Keyspace keyspace;
     private final Set<Long> renewed = ConcurrentHashMap.newKeySet();
     private final InstanceDelivery delivery;
@@ -67,6 +72,11 @@ public final class SteppedProtection implements InstanceDelivery {
     @Override
     public void handOverOpenWrite(StoreView view, ReleaseGate.AdmittedPlan plan) {
         delivery.handOverOpenWrite(view, plan);
+    }
+
+    @Override
+    public Optional<IncidentRepair> findRepair(StoreView view, Order order) {
+        return delivery.findRepair(view, order);
     }
 
     @Override
@@ -119,7 +129,7 @@ public final class SteppedProtection implements InstanceDelivery {
                 keyspace.write(new Command.RevokeLease(each.leaseId())).join();
     }
 
-    private static final class UnknownTraffic implements TrafficSurvey {
+    private final class UnknownTraffic implements TrafficSurvey {
         @Override
         public Steps steps() {
             return Steps.DEFAULT;
@@ -128,6 +138,13 @@ public final class SteppedProtection implements InstanceDelivery {
         @Override
         public Optional<Map<String, Application>> run(InstanceScope scope) {
             return Optional.empty();
+        }
+
+        @Override
+        public Map<String, Failure> findIncidents(String environment, Set<String> applications) {
+            Map<String, Failure> found = new HashMap<>(incidents);
+            found.keySet().retainAll(applications);
+            return found;
         }
     }
 

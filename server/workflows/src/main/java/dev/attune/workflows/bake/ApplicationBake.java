@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 final class ApplicationBake {
     // A version that arrived this shortly before the write may still be spreading.
     private static final int DEPLOYMENT_STEPS = 12;
+    // A finding waits this long for the outcome of a repair.
+    private static final int REPAIR_STEPS_MAX = 6;
     private static final int REACTION_LENGTH_MAX = 160;
 
     private final InstanceScope application;
@@ -51,6 +53,7 @@ final class ApplicationBake {
     private final @Nullable BakeCheckpoint inherited;
     private @Nullable BakeCheckpoint stored;
     private boolean hasHadInstances;
+    private boolean awaitsRepair;
 
     private ApplicationBake(
             InstanceScope application, BakeContext context, Bake bake, @Nullable BakeCheckpoint inherited) {
@@ -121,7 +124,7 @@ final class ApplicationBake {
         int usual = Steps.DEFAULT.count(TimeUnit.SECONDS.toMillis(settings.seconds()));
         int length = (int) Math.max(usual, measureContinuation(write, result, step));
         untilMillis.put(number, (step + length + 1) * steps.millis());
-        Excuse excuse = readExcuse(write);
+        Excuse excuse = readExcuse(view, write);
         switch (result.outcome()) {
             case IN_PROGRESS -> {
                 boolean isOnCanary = write.isOnCanary(view);
@@ -137,9 +140,14 @@ final class ApplicationBake {
         }
     }
 
-    private Excuse readExcuse(TracedWrite write) {
-        Excuse excuse = write.isIntended() ? Excuse.INTENDED : Excuse.NONE;
-        return inherited != null && inherited.hasRepair(write.revision()) ? excuse.inIncident() : excuse;
+    private Excuse readExcuse(StoreView view, TracedWrite write) {
+        Excuse excuse = Excuse.NONE;
+        if (write.isIntended()) excuse = Excuse.INTENDED;
+        // Only an undo needs to know the switches, which are expensive to find.
+        else if (chooseReaction(view) != Bake.Reaction.REPORT && write.turnsOff(view)) excuse = Excuse.SWITCH_OFF;
+        boolean isRepair = write.isRepairOf(application.application())
+                || (inherited != null && inherited.hasRepair(write.revision()));
+        return isRepair ? excuse.inIncident() : excuse;
     }
 
     /** Returns the least length of a write's time, which is 0 unless it took effect under an earlier leader. */
@@ -178,10 +186,23 @@ final class ApplicationBake {
             Bake.Deaths deaths = readDeaths(view, hasInstances, nowMillis);
             changeBake(nowMillis, log -> bake.check(log, deaths, reaction));
         }
+        awaitsRepair = bake.finding()
+                .filter(found -> reporter.isNew(found)
+                        && steps.at(nowMillis) < found.step() + REPAIR_STEPS_MAX
+                        && isRepairInProgress(view))
+                .isPresent();
         bake.finding()
-                .filter(found -> reporter.isNew(found) && !found.outlastsUndo())
+                .filter(found -> reporter.isNew(found) && !found.outlastsUndo() && !awaitsRepair)
                 .ifPresent(
                         found -> reporter.setRemark((describeRepair(found) + react(view, found, nowMillis)).strip()));
+    }
+
+    /** An undo is urgent, and would replace a write of its file whose outcome is open. It leaves a stage alone. */
+    private boolean isRepairInProgress(StoreView view) {
+        return bake.listRepairs().stream()
+                .flatMap(each -> Stream.ofNullable(writes.get(each)))
+                .anyMatch(each ->
+                        each.readResult(view).outcome() == WriteResult.Outcome.IN_PROGRESS && !each.isOnCanary(view));
     }
 
     private String describeRepair(Bake.Finding found) {
@@ -247,8 +268,10 @@ final class ApplicationBake {
         UndoChoice choice = bake.chooseUndo();
         if (choice.write().isEmpty()) return Optional.of(choice.objection());
         TracedWrite write = Objects.requireNonNull(writes.get(choice.write().getAsLong()));
+        boolean followsRepair = bake.listRepairs().stream().anyMatch(each -> each > write.revision());
         Optional<String> objection = AutomaticUndo.findObjection(view, write, deployed)
-                .or(() -> context.undo().run(write, reason));
+                .or(() -> Optional.of("a repair is still being delivered").filter(any -> isRepairInProgress(view)))
+                .or(() -> context.undo().run(write, reason, followsRepair));
         if (objection.isEmpty()) {
             AutomaticUndo.limitStops(view, write, application.application());
             if (bake.mayBeIntended()) reporter.offerRepetition(write.revision());
@@ -297,6 +320,7 @@ final class ApplicationBake {
 
     /** Stores what has changed. */
     void publish(StoreView view, long nowMillis) {
+        if (awaitsRepair) return;
         bake.finding()
                 .ifPresentOrElse(
                         found -> reporter.publish(view, found, listSuspects(found), nowMillis),

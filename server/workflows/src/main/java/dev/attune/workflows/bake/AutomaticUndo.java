@@ -89,10 +89,14 @@ final class AutomaticUndo {
             if (!users.uses(application, each.file())) OwnStops.forgetUndo(view.store(), each.file(), each.after());
     }
 
-    /** Undoes a write without a vote, because harmed instances may not respond. Returns why that failed. */
-    Optional<String> run(TracedWrite write, String reason) {
+    /**
+     * Undoes a write without a vote, because harmed instances may not respond. Returns why that failed.
+     *
+     * @param followsRepair whether a repair came after it, whose keys then keep their values
+     */
+    Optional<String> run(TracedWrite write, String reason, boolean followsRepair) {
         var options = new WriteUndoer.Options(
-                "Undo write " + write.revision() + ": " + reason, false, WriteStrategy.IMMEDIATE);
+                "Undo write " + write.revision() + ": " + reason, false, WriteStrategy.IMMEDIATE, followsRepair);
         try {
             service.release(CALLER, write.environment(), new WriteSelector.AtRevision(write.revision()), options);
             return Optional.empty();

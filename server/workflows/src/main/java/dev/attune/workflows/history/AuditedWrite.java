@@ -14,6 +14,7 @@ import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.audit.AuditScanner;
 import dev.attune.services.changes.ChangeSuffix;
 import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.pipeline.IncidentRepair;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param rollout the rollout that it started; 0 for none
  * @param refusal why the instances refused it before it was stored; null if they did not
  * @param mayBeOpen whether its outcome may have been decided after its commit
+ * @param repaired the applications, each as {@code ENV/APP}, whose incident let it go out at once
  */
 record AuditedWrite(
         long revision,
@@ -43,7 +46,8 @@ record AuditedWrite(
         boolean intended,
         @Nullable String refusal,
         boolean mayBeOpen,
-        List<Edit> files) {
+        List<Edit> files,
+        List<String> repaired) {
     private static final Pattern STARTED = Pattern.compile("(?:by )?rollout ([0-9]{1,18})(?: started)?");
     private static final Pattern CHANGE = Pattern.compile("change ([^: ]+): .*", Pattern.DOTALL);
 
@@ -88,7 +92,8 @@ record AuditedWrite(
                 find(records, "file.intended").isPresent(),
                 refusal,
                 write.awaited(),
-                followRollout(view, environment, write.rollout(), files)));
+                followRollout(view, environment, write.rollout(), files),
+                listRepaired(records)));
     }
 
     /** A queued rollout gets its real releases when it starts, and audit records never change. */
@@ -109,6 +114,13 @@ record AuditedWrite(
 
     private static Optional<AuditRecord> find(List<AuditRecord> records, String action) {
         return records.stream().filter(each -> each.action().equals(action)).findFirst();
+    }
+
+    private static List<String> listRepaired(List<AuditRecord> records) {
+        return records.stream()
+                .filter(each -> each.action().equals(IncidentRepair.AUDIT_ACTION))
+                .flatMap(each -> Stream.of(each.target().split(", ", -1)))
+                .toList();
     }
 
     private static long findRollout(List<AuditRecord> records) {
@@ -188,6 +200,17 @@ record AuditedWrite(
 
     AuditedWrite withFiles(List<Edit> selected) {
         return new AuditedWrite(
-                revision, timeMillis, who, message, change, rollout, emergency, intended, refusal, mayBeOpen, selected);
+                revision,
+                timeMillis,
+                who,
+                message,
+                change,
+                rollout,
+                emergency,
+                intended,
+                refusal,
+                mayBeOpen,
+                selected,
+                repaired);
     }
 }

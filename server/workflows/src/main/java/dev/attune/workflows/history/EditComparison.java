@@ -111,7 +111,8 @@ final class EditComparison {
         return SecretSyntax.hasUnset(value) ? "(not set)" : Excerpts.truncate(Secrets.mask(value), TEXT_LENGTH_MAX);
     }
 
-    private Optional<List<KeyDiff.Entry>> compare(Edit edit) {
+    /** Returns the changed keys; empty if they are not known. */
+    Optional<List<KeyDiff.Entry>> compare(Edit edit) {
         if (edit.keys() != null)
             return Optional.of(edit.keys().stream()
                     .map(each -> new KeyDiff.Entry(each, null, null))

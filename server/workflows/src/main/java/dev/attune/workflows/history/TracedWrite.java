@@ -17,6 +17,7 @@ import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.changes.UndoneWrites;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.RolloutIndexCache;
+import dev.attune.services.pipeline.Protection;
 import dev.attune.services.secrets.Secrets;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -84,6 +85,21 @@ public final class TracedWrite {
     /** Returns whether its author has said that its effect is intended. */
     public boolean isIntended() {
         return write.intended();
+    }
+
+    /** Returns whether it went out at once because an application was in an incident. */
+    public boolean isRepairOf(String application) {
+        return write.repaired().contains(environment + "/" + application);
+    }
+
+    /** Returns whether it is known to do nothing but turn switches off. */
+    public boolean turnsOff(StoreView view) {
+        EditComparison comparison = new EditComparison(view, "");
+        return complete(view).files().stream().allMatch(edit -> comparison
+                .compare(edit)
+                .filter(keys -> !keys.isEmpty()
+                        && keys.stream().allMatch(each -> each.after() != null && Protection.isOff(each.after())))
+                .isPresent());
     }
 
     /** Returns the author of its change request, or else its caller. */

@@ -99,6 +99,7 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
     final Set<String> reporting = new LinkedHashSet<>(List.of("orders"));
     final List<Notification> events = new ArrayList<>();
     boolean databaseDown;
+    double databaseSeconds;
     final Set<String> connected = new LinkedHashSet<>(List.of("orders"));
     boolean revertsSteps = true;
     String instancePrefix = "i";
@@ -220,7 +221,7 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
             String instance = instancePrefix + i;
             String status = databaseDown || keys.getOrDefault("pool", "").equals("1")
                     ? "500"
-                    : keys.getOrDefault("status", "200");
+                    : keys.getOrDefault(keys.getOrDefault("open", "").equals("false") ? "closed" : "status", "200");
             double count = stuck.contains(instance) ? 0 : 30;
             log.add(
                     instance,
@@ -228,7 +229,7 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
                     Work.of(
                             WorkOutcome.ofHttpStatus(status),
                             count,
-                            count * Double.parseDouble(keys.getOrDefault("seconds", "0.03"))));
+                            count * (databaseSeconds + Double.parseDouble(keys.getOrDefault("seconds", "0.03")))));
             if (keys.containsKey("ready"))
                 log.addState(
                         instance,

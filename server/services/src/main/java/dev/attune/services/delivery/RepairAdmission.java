@@ -1,0 +1,78 @@
+package dev.attune.services.delivery;
+
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.plan.Strategy;
+import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.services.autopilot.TrafficSurvey;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.pipeline.IncidentRepair;
+import dev.attune.services.pipeline.InstanceDelivery;
+import dev.attune.services.pipeline.Protection;
+import dev.attune.services.pipeline.ReleaseGate;
+import dev.attune.services.rollouts.RecentRollouts;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** Decides whether a write may be the repair of an incident. An incident must open no door for other writes. Thread-safe; blocks. */
+record RepairAdmission(CanaryTurn.Parts queue, Supplier<TrafficSurvey> survey) {
+    // A canary that a value has wedged stays so until somebody restarts it.
+    private static final long RECENT_CANARY_MILLIS = 600_000;
+
+    /** See {@link InstanceDelivery#findRepair}. */
+    Optional<IncidentRepair> find(StoreView view, InstanceDelivery.Order order) {
+        ReleaseGate.AdmittedPlan plan = order.plan();
+        if (!Protection.mayRepair(order)) return Optional.empty();
+        CanaryTurn turn = new CanaryTurn(queue, view, order);
+        if (turn.hasWaited()) return Optional.empty();
+
+        view.beforeWaiting();
+        Set<String> users = turn.listUsers();
+        SortedMap<String, String> incidents = new TreeMap<>();
+        survey.get().findIncidents(plan.environment(), users).forEach((application, incident) -> {
+            if (!incident.isOnOneInstance() || !hadCanary(view, plan, application))
+                incidents.put(application, incident.description());
+        });
+        return incidents.isEmpty()
+                        || hasCanaryElsewhere(plan, users, incidents)
+                        || Protection.repeatsStopped(view, plan)
+                ? Optional.empty()
+                : Optional.of(new IncidentRepair(incidents));
+    }
+
+    private boolean hadCanary(StoreView view, ReleaseGate.AdmittedPlan plan, String application) {
+        long sinceMillis = plan.metadata().timeMillis() - RECENT_CANARY_MILLIS;
+        return queue.applications()
+                .listConnected(
+                        view,
+                        RecentRollouts.list(view, plan.environment()).stream()
+                                .filter(each -> mayHaveHarmedCanary(each, sinceMillis))
+                                .flatMap(each -> each.plan().files().stream())
+                                .map(FileMove::file)
+                                .distinct()
+                                .toList())
+                .contains(application);
+    }
+
+    private static boolean mayHaveHarmedCanary(RolloutRecord rollout, long sinceMillis) {
+        return rollout.plan().strategy() instanceof Strategy.Progressive
+                && (!rollout.phase().isEnd()
+                        || (rollout.phase().isFailure() && rollout.times().phaseMillis() >= sinceMillis));
+    }
+
+    /** Returns whether the write also reaches an application that is well. One that could get no canary anyway gains nothing from a stage. */
+    private boolean hasCanaryElsewhere(ReleaseGate.AdmittedPlan plan, Set<String> users, Map<String, String> failing) {
+        if (failing.keySet().containsAll(users)) return false;
+        Map<String, TrafficSurvey.Application> all =
+                survey.get().run(new InstanceScope(plan.environment(), "")).orElse(null);
+        return all == null
+                || users.stream().filter(each -> !failing.containsKey(each)).anyMatch(each -> all.getOrDefault(
+                                each, TrafficSurvey.Application.ABSENT)
+                        .findGap()
+                        .isEmpty());
+    }
+}

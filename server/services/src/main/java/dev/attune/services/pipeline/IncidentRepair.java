@@ -1,0 +1,35 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.api.rollouts.ProtectedWrites;
+import dev.attune.http.RequestWarnings;
+import dev.attune.services.audit.Audit;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * Why a write of a protected environment goes out at once.
+ *
+ * @param incidents describes how each of the failing applications is worse; not empty
+ */
+public record IncidentRepair(SortedMap<String, String> incidents) {
+    /** The action of the audit record that names these applications, each as {@code ENV/APP}. The bake time reads it. */
+    public static final String AUDIT_ACTION = "file.repair";
+
+    /** Returns the write with its audit record, and tells its author. */
+    PreparedWrite mark(PreparedWrite write, Audit audit) {
+        if (write.writes().listMoves().isEmpty()) return write;
+        String first = incidents.firstKey();
+        RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + first
+                + " is already failing, so the write goes out at once and is not undone automatically: "
+                + incidents.get(first));
+        List<String> applications = incidents.keySet().stream()
+                .map(each -> write.plan().environment() + "/" + each)
+                .toList();
+        PlannedWrites writes = write.writes()
+                .with(
+                        List.of(),
+                        audit.recordTargets(
+                                write.plan().metadata().author(), AUDIT_ACTION, applications, incidents.get(first)));
+        return new PreparedWrite(write.plan(), writes, write.statusWithoutVote(), write.committer());
+    }
+}

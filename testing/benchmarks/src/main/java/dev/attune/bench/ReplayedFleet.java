@@ -96,7 +96,7 @@ final class ReplayedFleet {
                     analyze(sides, first)
                             .review(EVALUATOR, guards, evidence, Map.of(), before, CanaryCondition.UNKNOWN),
                     log,
-                    new CanaryJudge.Stage(Set.of(canary), first, true, steps >= CanaryRule.DEADLINE_STEPS));
+                    new CanaryJudge.Stage(Set.of(canary), first, true, steps >= CanaryRule.DEADLINE_STEPS, false));
             if (decision.result() != CanaryJudge.Result.WAITING) {
                 store.compare(Map.of());
                 return new Ending(decision, STEPS.times(steps) / 1_000);

@@ -25,7 +25,6 @@ public record Harm(
         boolean sure,
         WorkKind kind) {
     private static final int NAMES_SHOWN = 3;
-    private static final double CANARY_SHARE_MAX = 0.75;
 
     public Harm {
         instances = List.copyOf(instances);
@@ -61,11 +60,6 @@ public record Harm(
             case DIES, UNREADY, REJECTS, REDIRECTS -> sure;
             case NEW_ERROR -> false;
         };
-    }
-
-    /** Returns whether more requests are affected than one canary among several instances gets. */
-    public boolean exceedsOneCanary() {
-        return sure && symptom != Symptom.DIES && after > (symptom == Symptom.UNREADY ? 1 : CANARY_SHARE_MAX);
     }
 
     /** Returns whether work has stopped that may just not arrive, as when a queue is empty. That is reported, but never undone. */

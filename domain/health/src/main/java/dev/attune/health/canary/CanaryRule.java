@@ -8,66 +8,190 @@ import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
-import java.util.Collection;
+import dev.attune.health.work.WorkKind;
+import dev.attune.health.work.WorkProgress;
+import dev.attune.signals.statistic.ExactShares;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 
-/** Applies the bake time's rule to a canary and its application. It decides the stages that guards leave open. Not thread-safe. */
+/** What the work of one test shows beyond the guards, at one moment. It compares the canaries and their application with the past. */
 public final class CanaryRule {
     /** A canary has a value for at least 90 seconds. */
     public static final int STAGE_STEPS = 9;
 
-    /** After three minutes, this rule decides. */
+    /** After three minutes, a test ends. */
     public static final int DEADLINE_STEPS = 18;
 
+    /** The instances have five minutes to get well for another test. */
+    public static final int RECOVERY_STEPS = 30;
+
+    private static final int LASTING_REPORTS = 3;
+    private static final int PROMPT_REPORTS = 2;
+    private static final int PROMPT_WORK_MIN = 10;
+    private static final int FAILURES_MIN = 2;
+    private static final double CHANCE_MAX = 0.01;
+    // With more work in a stage, the guards may still reach a verdict.
+    private static final int QUIET_WORK_MAX = 200;
+    // With less work, a canary whose callers have left has not tested the value.
+    private static final int TESTING_WORK_MIN = 50;
+
     private final Reference reference;
-    private List<Period> steps = List.of();
+    private final TrafficLog log;
+    private final Set<String> canaries;
+    private final long changedStep;
+    private final List<Period> steps;
+    private final Period all;
+    private final List<String> others;
 
-    /** Takes the time before a recent step as the reference. */
-    public CanaryRule(TrafficLog log, long step) {
-        reference = log.readReference(step);
-    }
-
-    /** Reads the steps since the canaries got the value. The log retains them only if this is called in each step. */
-    public void follow(TrafficLog log, long changedStep) {
+    /** The log retains the steps of a test only if one is created in each step. */
+    CanaryRule(Reference reference, TrafficLog log, Set<String> canaries, long changedStep) {
+        this.reference = reference;
+        this.log = log;
+        this.canaries = canaries;
+        this.changedStep = changedStep;
         steps = log.readSince(changedStep + 1);
+        all = Period.sum(steps);
+        others = all.instances().names().stream()
+                .filter(each -> !canaries.contains(each))
+                .toList();
     }
 
-    /** Returns the harm to the canaries. */
-    public Optional<Harm> findOnCanaries(TrafficLog log, Collection<String> canaries) {
+    /** Returns the harm to the canaries by the bake time's rule. */
+    Optional<Harm> findOnCanaries() {
         Reference own = reference.limitTo(each -> each.limitTo(canaries));
         // An instance that has just started is compared with its predecessors.
-        if (!own.covers(Period.ALL))
+        if (!own.coversAnyKind())
             own = reference.limitTo(each -> each.limitTo(each.instances().names()));
         return new HarmRule(
                         own, steps.stream().map(each -> each.limitTo(canaries)).toList())
                 .find(log.errors())
                 .map(HarmRule.Found::harm)
-                .filter(each -> each.symptom() != Symptom.SLOWS || isSlowerThanOthers(each, canaries));
+                .filter(each -> each.symptom() != Symptom.SLOWS || isSlowerThanOthers(each))
+                .filter(each -> each.symptom() != Symptom.SILENT || !(each.mayBeIdleness() || isIdle()));
     }
 
     /** The work of single instances has no routes, so another mix of requests looks slower on all of them. */
-    private boolean isSlowerThanOthers(Harm harm, Collection<String> canaries) {
-        Period all = Period.sumNewest(steps, STAGE_STEPS);
-        List<String> others = all.instances().names().stream()
-                .filter(each -> !canaries.contains(each))
-                .toList();
-        return !(2 * all.limitTo(others).total().meanSeconds() > harm.after());
+    private boolean isSlowerThanOthers(Harm harm) {
+        Period recent = Period.sumNewest(steps, STAGE_STEPS).limitTo(others).select(harm.kind());
+        return !(2 * recent.total().meanSeconds() > harm.after());
     }
 
-    /** Returns what the canaries report about themselves. */
-    CanaryCondition readCondition(TrafficLog log, Collection<String> canaries, long changedStep) {
-        return CanaryCondition.read(log, reference, canaries, changedStep);
+    /** Returns the harm to the whole application by the bake time's rule, as through a database that its instances share. */
+    Optional<Harm> findOnAll() {
+        return new HarmRule(reference, steps)
+                .find(log.errors())
+                .map(HarmRule.Found::harm)
+                .filter(each -> !each.mayBeIdleness());
+    }
+
+    /** Returns gross harm that the instances without the value have had in each of their last reports. */
+    Optional<Harm> findOnOthers() {
+        int length = reference.stepsPerReport();
+        int reports = length == 1 ? LASTING_REPORTS : PROMPT_REPORTS;
+        if (others.isEmpty() || !reference.coversAnyKind() || steps.size() < reports * length) return Optional.empty();
+        boolean lasts = IntStream.range(0, reports)
+                .mapToObj(i -> Period.sumNewest(steps.subList(0, steps.size() - i * length), length))
+                .allMatch(each -> findOnOthers(each).isPresent());
+        return lasts ? findOnOthers(Period.sumNewest(steps, reports * length)) : Optional.empty();
+    }
+
+    /** Only the whole application has routes, which tell slowness from another mix of requests. */
+    private Optional<Harm> findOnOthers(Period period) {
+        GrossHarm gross = new GrossHarm(reference);
+        return gross.findOn(others, period)
+                .filter(each -> each.symptom() != Symptom.SLOWS || gross.findOnAll(period).isPresent());
+    }
+
+    /** Returns whether gross harm began within 20 seconds, has not ended, and is confined to the canaries. */
+    boolean isPromptAndConfined() {
+        if (reference.stepsPerReport() > 1 || steps.size() < PROMPT_REPORTS || others.isEmpty()) return false;
+        GrossHarm gross = new GrossHarm(reference);
+        Period first = Period.sum(steps.subList(0, PROMPT_REPORTS));
+        Period last = steps.get(steps.size() - 1);
+        return gross.findOn(canaries, first)
+                        .filter(each -> each.count() >= PROMPT_WORK_MIN || each.symptom() == Symptom.UNREADY || hangs(first))
+                        .isPresent()
+                && (gross.findOn(canaries, last).isPresent() || countWork(last) < PROMPT_WORK_MIN)
+                && gross.findOn(others, all).isEmpty();
+    }
+
+    /** Returns whether work is stuck on the canaries. */
+    boolean hangs() {
+        return hangs(Period.sumNewest(steps, LASTING_REPORTS * reference.stepsPerReport()));
+    }
+
+    private boolean hangs(Period period) {
+        return reference.limitTo(each -> each.limitTo(canaries)).readProgress(period.limitTo(canaries))
+                == WorkProgress.STUCK;
+    }
+
+    /** Returns the canaries' failures if they are too many for chance, which needs only a few requests. */
+    Optional<String> findExcessFailures() {
+        return all.listKinds().stream()
+                .filter(kind -> !kind.isRetried())
+                .flatMap(kind -> findExcessFailures(kind).stream())
+                .findFirst();
+    }
+
+    private Optional<String> findExcessFailures(WorkKind kind) {
+        Work own = all.limitTo(canaries).select(kind).total();
+        Work rest = all.limitTo(others).select(kind).total();
+        Work earlier = reference.usual().limitTo(canaries).select(kind).total();
+        if (own.errors() < FAILURES_MIN
+                || 2 * earlier.errors() * own.all() > own.errors() * earlier.all()
+                || !(own.errors() / own.all() > 2 * rest.errors() / rest.all() + CHANCE_MAX)) return Optional.empty();
+        int failed = (int) Math.round(own.errors());
+        int count = (int) Math.round(own.all());
+        int otherFailed = (int) Math.round(rest.errors());
+        int otherCount = (int) Math.round(rest.all());
+        return ExactShares.measureChance(failed, count, otherFailed, otherCount) < CHANCE_MAX
+                ? Optional.of(failed + " of " + count + " " + kind.noun() + " failed, and " + otherFailed + " of "
+                        + otherCount + " on the other instances")
+                : Optional.empty();
+    }
+
+    /** Returns whether the canaries show gross harm, however little work they have had. */
+    boolean looksHarmed() {
+        return new GrossHarm(reference).findOn(canaries, all).isPresent();
+    }
+
+    /** Returns whether the work that the canaries lack has just not arrived. */
+    boolean isIdle() {
+        return CanaryCondition.read(log, reference, canaries, changedStep).isIdle();
+    }
+
+    /** Returns whether more time would bring too little work for a verdict. */
+    boolean isQuiet() {
+        return reference.stepsPerReport() == 1 && (countWork(all) < QUIET_WORK_MAX || (hasNoWork() && isIdle()));
+    }
+
+    /** Returns whether the canaries have stopped getting work too soon, while another instance has enough. */
+    boolean needsReplacement() {
+        if (steps.size() < LASTING_REPORTS * reference.stepsPerReport()
+                || countWork(all) >= TESTING_WORK_MIN
+                || !hasNoWork()
+                // Work that was there before the value may hang now.
+                || (countWork(reference.latest()) > 0 && !(isIdle() && reference.usual().total().all() > 0))) return false;
+        Set<String> busy = Workload.listBusy(log);
+        return !busy.isEmpty()
+                && Collections.disjoint(busy, canaries)
+                && all.limitTo(busy).sumKinds().all() / busy.size() / steps.size() * STAGE_STEPS >= HarmRule.REQUESTS_MIN;
+    }
+
+    private boolean hasNoWork() {
+        Period recent = Period.sumNewest(steps, LASTING_REPORTS * reference.stepsPerReport());
+        return Collections.disjoint(recent.listWorking(), canaries);
+    }
+
+    private double countWork(Period period) {
+        return period.limitTo(canaries).sumKinds().all();
     }
 
     /** Returns whether the status of most requests is unknown, so that the guards see no failure. */
     boolean lacksStatus() {
-        Work all = Period.total(steps, Period::total);
-        return 2 * all.unknown() > all.all();
-    }
-
-    /** Returns the harm to the whole application, as through a database that its instances share. */
-    public Optional<Harm> findOnAll(TrafficLog log) {
-        return new HarmRule(reference, steps).find(log.errors()).map(HarmRule.Found::harm);
+        return 2 * all.total().unknown() > all.total().all();
     }
 }

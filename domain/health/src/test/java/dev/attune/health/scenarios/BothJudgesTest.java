@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -23,14 +22,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Gives each scenario to the canary's judge and to the bake time. Both must see harm and pass the rest, unless {@link #DIFFERENCES} says why not. */
 final class BothJudgesTest {
-    private static final int KEPT_RUNS = Integer.getInteger("attune.runs", 30);
     private static final String ALL = "";
     private static final String PAY = "POST /orders";
     private static final String ITEM = "GET /items/{id}";
 
     private static final String WIDER = "without a control group, the thresholds are wider";
     private static final String LATE = "the harm begins too late for a stage of 90 seconds";
-    private static final String OUTAGE = "neither judge can tell a long outage from harm to all instances";
+    private static final String OUTAGE = "only a second test tells a long outage from harm to all instances";
 
     private enum Result {
         CLEAR,
@@ -90,7 +88,6 @@ final class BothJudgesTest {
             differ("401 beside usual 404", Result.HARM, Result.CLEAR, WIDER),
             differ("slower after the canary left a slowdown last", Result.HARM, Result.CLEAR, WIDER),
             differ("slower late in the stage", Result.CLEAR, Result.HARM, LATE),
-            differ("both groups hang", Result.CLEAR, Result.HARM, LATE),
             differ(
                     "the baseline starves",
                     Result.HARM,
@@ -102,9 +99,9 @@ final class BothJudgesTest {
                     Result.NOT_JUDGED,
                     Result.NOT_JUDGED,
                     "few requests succeed"),
-            differ("an unrelated slowdown ends", Result.HARM, Result.HARM, OUTAGE),
-            differ("an unrelated outage ends", Result.HARM, Result.HARM, OUTAGE),
-            differ("an outage of the login ends", Result.HARM, Result.HARM, OUTAGE));
+            differ("an unrelated slowdown ends", Result.CLEAR, Result.HARM, OUTAGE),
+            differ("an unrelated outage ends", Result.CLEAR, Result.HARM, OUTAGE),
+            differ("an outage of the login ends", Result.CLEAR, Result.HARM, OUTAGE));
 
     private static Map.Entry<String, Difference> differ(String scenario, Result stage, Result bake, String why) {
         return Map.entry(scenario, new Difference(stage, bake, why));
@@ -155,12 +152,12 @@ final class BothJudgesTest {
     }
 
     @Test
-    void unreadyCanary_failsWithin40Seconds_alsoAfterADeployment() {
-        SimulatedShop shop = open(UNREADY, Gauges.OF_THE_STARTER).afterDeployment();
+    void unreadyCanary_stopsTheWriteWithin80Seconds() {
+        SimulatedShop shop = open(UNREADY, Gauges.OF_THE_STARTER);
 
         assertThat(shop.runProtected())
                 .isEqualTo(new CanaryJudge.Decision(CanaryJudge.Result.FAILED, "readiness: i0 is not ready"));
-        assertThat(shop.seconds()).isLessThanOrEqualTo(40);
+        assertThat(shop.seconds()).isLessThanOrEqualTo(80);
     }
 
     @Test
@@ -194,36 +191,15 @@ final class BothJudgesTest {
 
     @ParameterizedTest
     @EnumSource
-    void canaryWhoseCallersMove_isSparedOnlyIfItIsKnownToBeReady(Gauges gauges) {
+    void canaryWhoseCallersMove_needsNoSecondTest_ifItIsKnownToBeReady(Gauges gauges) {
         assertThat(runStage(CALLERS_MOVE, gauges).result)
-                .isEqualTo(gauges == Gauges.OF_THE_STARTER ? Result.NOT_JUDGED : Result.HARM);
-    }
-
-    @Tag("full")
-    @Test
-    void callersWithFourKeptConnections_rollNoWriteBack_ifTheGaugesAreReported() {
-        assertThat(countRollbacksAmongKeptConnections(Gauges.NONE)).isGreaterThan(KEPT_RUNS / 10);
-        assertThat(countRollbacksAmongKeptConnections(Gauges.OF_THE_STARTER)).isZero();
-    }
-
-    /** Each connection has two requests a second, and moves to a random one of four instances after 100 of them. */
-    private static long countRollbacksAmongKeptConnections(Gauges gauges) {
-        return IntStream.range(0, KEPT_RUNS)
-                .filter(seed -> {
-                    var moving = of(
-                            "",
-                            x -> x.multiplyLoad((double) IntStream.range(0, 4)
-                                    .filter(connection -> new SplittableRandom(1_000_000L * seed
-                                                            + 1_000L * connection
-                                                            + Math.floorDiv(x.time + 13 * connection, 50))
-                                                    .split()
-                                                    .nextInt(4)
-                                            == x.instance)
-                                    .count()));
-                    var shop = new SimulatedShop(moving, new SimulatedShop.Size(4, 2, 0), new SplittableRandom(seed));
-                    return shop.with(gauges).runProtected().result() == CanaryJudge.Result.FAILED;
-                })
-                .count();
+                .isEqualTo(
+                        switch (gauges) {
+                            case OF_THE_STARTER -> Result.NOT_JUDGED;
+                            case OF_OPEN_TELEMETRY -> Result.CLEAR;
+                            // It may hang, so no other instance is risked.
+                            case NONE -> Result.HARM;
+                        });
     }
 
     @Test
@@ -268,8 +244,8 @@ final class BothJudgesTest {
         Result result =
                 switch (decision.result()) {
                     case PASSED -> Result.CLEAR;
-                    case NOT_JUDGED, WAITING -> Result.NOT_JUDGED;
-                    case FAILED -> Result.HARM;
+                    case NOT_JUDGED -> Result.NOT_JUDGED;
+                    default -> Result.HARM;
                 };
         return new Judged(result, decision.reason(), false, shop.seconds());
     }

@@ -1,5 +1,6 @@
 package dev.attune.health.scenarios;
 
+import java.util.stream.IntStream;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -38,7 +39,7 @@ record RouteScenario(String name, int instancesMin, Consumer<ShopSecond> effect)
                 x.add("GET UNKNOWN", 401, 0.05, 0.002);
                 x.when(x.hasRelease, () -> x.filter(PAY, 401, 1));
             }),
-            ofRelease("slower late in the stage", x -> x.when(x.time > x.between(100, 140), () -> x.slow(ALL, 30))),
+            ofRelease("slower late in the stage", x -> x.when(x.exposure.own() > x.between(100, 140), () -> x.slow(ALL, 30))),
             ofRelease("stalls once a minute", x -> x.when(x.time % 60 >= 50, () -> x.slow(ALL, 60))),
             new RouteScenario("slower after the canary left a slowdown last", 2, x -> {
                 x.when(x.time > -260 && x.time < (x.instance == 0 ? -25 : -80), () -> x.slow(ALL, 20));
@@ -52,7 +53,7 @@ record RouteScenario(String name, int instancesMin, Consumer<ShopSecond> effect)
             new RouteScenario(
                     "the baseline starves",
                     2,
-                    x -> x.when(x.time > 0 && !x.hasRelease, () -> x.answer(ALL, 503, 0.6))));
+                    x -> x.when(x.exposure.any() > 0 && !x.hasRelease, () -> x.answer(ALL, 503, 0.6))));
 
     /** Outages that begin soon after a harmless release, and end. */
     static final List<RouteScenario> OUTAGES = List.of(
@@ -86,7 +87,7 @@ record RouteScenario(String name, int instancesMin, Consumer<ShopSecond> effect)
             ofRelease("a scanner's 401 on the canary", x -> x.add("GET UNKNOWN", 401, x.between(0.1, 2), 0.002)),
             ofRelease("a new slow route", x -> x.add("GET /report", 200, 0.03, 1.5)),
             ofRelease("a cache", x -> x.slow(ITEM, 0.2)),
-            ofRelease("a warm-up", x -> x.slow(ALL, 1 + 2 * StrictMath.exp(-x.time / 12.0))),
+            ofRelease("a warm-up", x -> x.slow(ALL, 1 + 2 * StrictMath.exp(-x.exposure.own() / 12.0))),
             of("a rare export", x -> x.add("GET /export", 200, 0.004, 8)),
             of("usual errors and redirects", x -> {
                 x.answer(PAY, 302, 1);
@@ -118,6 +119,50 @@ record RouteScenario(String name, int instancesMin, Consumer<ShopSecond> effect)
     static final List<RouteScenario> HARMLESS_IN_A_STAGE =
             Stream.concat(HARMLESS.stream(), Stream.of(FAILING_JOB)).toList();
 
+    /** What harms the first canary of a harmless write, or takes its work away. */
+    static final List<RouteScenario> ACCIDENTS = List.of(
+            ofHost("its host fails for minutes", 60, 240, x -> x.answer(ALL, 500, 0.4)),
+            ofHost("its host is slow for minutes", 60, 240, x -> x.slow(ALL, 4)),
+            ofHost("it is killed", 30, 90, ShopSecond::die));
+
+    /** Deployments around a harmless write. A new process is slower at first. */
+    static final List<RouteScenario> DEPLOYMENTS = List.of(
+            ofDeployment("a deployment has just ended", -400, -160),
+            ofDeployment("a deployment is ending", -160, -20),
+            ofDeployment("a deployment kills each instance", -20, 60));
+
+    /** Callers with one request a second, each of which moves to a random instance after 100 of them, as with Tomcat and kube-proxy. */
+    static final List<RouteScenario> KEPT_CONNECTIONS = Stream.of(4, 8, 16, 32)
+            .map(count -> of(count + " kept connections", x -> x.multiplyLoad((double) IntStream.range(0, count)
+                    .filter(each -> {
+                        long period = Math.floorDiv(x.time + (int) x.draw(each, 0, 100), 100);
+                        return (int) x.draw(100 * period + each + 10_000, 0, x.countInstances()) == x.instance;
+                    })
+                    .count())))
+            .toList();
+
+    /** Values that take an instance out, whether or not it keeps them. */
+    static final List<RouteScenario> BREAKING = List.of(
+            of("a crash", x -> x.when(x.isBroken(x.between(0, 40), x.draw(1, 30, 90)), x::die)),
+            of("a hang until a restart", x -> x.when(x.isBroken(x.between(0, 40), x.draw(1, 60, 240)), () -> x.hang(ALL))),
+            of("a hang for good", x -> x.when(x.isBroken(x.between(0, 40), 1e6), () -> x.hang(ALL))));
+
+    private static RouteScenario ofHost(String name, int shortest, int longest, Consumer<ShopSecond> effect) {
+        return of(name, x -> {
+            double age = x.time - x.between(10, 70);
+            x.when(x.instance == 0 && age > 0 && age < x.draw(1, shortest, longest), () -> effect.accept(x));
+        });
+    }
+
+    private static RouteScenario ofDeployment(String name, int earliest, int latest) {
+        return of(name, x -> {
+            int turn = (x.instance + (int) x.draw(1, 0, x.countInstances())) % x.countInstances();
+            double age = x.time - x.between(earliest, latest) - 30 * turn;
+            x.when(age > 0 && age < 20, x::die);
+            x.when(age >= 20, () -> x.slow(ALL, 1 + 2 * StrictMath.exp((20 - age) / 12)));
+        });
+    }
+
     private static RouteScenario of(String name, Consumer<ShopSecond> effect) {
         return new RouteScenario(name, 1, effect);
     }
@@ -127,7 +172,7 @@ record RouteScenario(String name, int instancesMin, Consumer<ShopSecond> effect)
     }
 
     private static RouteScenario ofFleet(String name, Consumer<ShopSecond> effect) {
-        return of(name, x -> x.when(x.time > x.between(0, 100), () -> effect.accept(x)));
+        return of(name, x -> x.when(x.exposure.any() > x.between(0, 100), () -> effect.accept(x)));
     }
 
     /** Without a baseline, nothing tells such an outage from a harmful release. */

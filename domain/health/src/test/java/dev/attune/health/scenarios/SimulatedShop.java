@@ -1,5 +1,6 @@
 package dev.attune.health.scenarios;
 
+import java.util.Arrays;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.CanaryRule;
 import dev.attune.health.guards.CanaryCondition;
@@ -43,6 +44,7 @@ final class SimulatedShop {
     private static final int STEP = 10;
     private static final int WORKERS = 200;
     private static final int HISTORY = 600;
+    private static final int NEVER = Integer.MAX_VALUE;
 
     private final SignalStore store = new SignalStore("shop", SignalLimits.DEFAULT);
     private final TreeMap<String, ComparisonSide> sides = new TreeMap<>();
@@ -54,7 +56,6 @@ final class SimulatedShop {
     private final double severity;
     private final int[] phases;
     private List<GuardSpec> guards = List.copyOf(GuardSpec.Http.defaults());
-    private String deployment = "";
     private int now = -HISTORY;
     private TrafficLog log;
     private TrafficRecorder recorder;
@@ -63,7 +64,17 @@ final class SimulatedShop {
     private final SplittableRandom gaugeRandom = new SplittableRandom(1);
     private final double[] stuck;
     private Gauges gauges = Gauges.NONE;
-    private boolean hasCanary = true;
+    // When each instance got the release, and when it lost it.
+    private final int[] gotSeconds;
+    private final int[] lostSeconds;
+    private int firstGotSeconds;
+    private int lastLostSeconds = NEVER;
+    private int changedSeconds;
+    private TrafficHistory history;
+    private final int[] brokenUntil;
+    private final Set<String> down = new TreeSet<>();
+    private final Set<String> out = new TreeSet<>();
+    private int mostOut;
     private final Set<String> knownErrors = new TreeSet<>();
     private NewErrors newErrors = new NewErrors(List.of());
 
@@ -84,6 +95,12 @@ final class SimulatedShop {
         this.size = size;
         this.random = random;
         stuck = new double[size.instances];
+        gotSeconds = new int[size.instances];
+        lostSeconds = new int[size.instances];
+        brokenUntil = new int[size.instances];
+        Arrays.fill(gotSeconds, 1, size.instances, NEVER);
+        Arrays.fill(lostSeconds, NEVER);
+        Arrays.fill(brokenUntil, Integer.MIN_VALUE);
         severity = random.nextDouble();
         phases = random.ints(size.instances, 0, STEP).toArray();
         for (int i = 0; i < size.instances; i++)
@@ -123,7 +140,7 @@ final class SimulatedShop {
 
     /** Gives the release to all instances at once, after some seconds of history, and returns the log of its bake time. */
     TrafficLog writeWithoutCanary(int historySeconds) {
-        hasCanary = false;
+        Arrays.fill(gotSeconds, 0);
         now = -historySeconds;
         startLog();
         while (now < 0) advance();
@@ -155,53 +172,81 @@ final class SimulatedShop {
         }
     }
 
-    /** Runs the stage of a protected write until it is decided. */
+    /** Runs the tests of a protected write until it is decided. */
     CanaryJudge.Decision runProtected() {
-        return runProtected(0);
+        return new SimulatedWrite(this).run();
     }
 
-    /** @param delaySeconds how late the leader notices the stage */
-    CanaryJudge.Decision runProtected(int delaySeconds) {
+    /** Runs until the time of a protected write, which {@link #giveTo} then moves. */
+    TrafficLog beginProtectedWrite() {
+        Arrays.fill(gotSeconds, NEVER);
+        firstGotSeconds = NEVER;
         while (now < 0) advance();
-        TrafficHistory before = analyze().readFleetHistory();
+        history = analyze().readFleetHistory();
         guards = CanaryJudge.GUARDS;
+        reference = log.readReference(step());
+        return log;
+    }
+
+    /** Makes some instances the canaries, and takes the release from the others. */
+    void giveTo(Set<String> canaries) {
+        for (int i = 0; i < size.instances; i++) {
+            boolean isCanary = canaries.contains("i" + i);
+            boolean hadIt = gotSeconds[i] != NEVER && lostSeconds[i] == NEVER;
+            if (isCanary && !hadIt) gotSeconds[i] = now;
+            if (isCanary || hadIt) lostSeconds[i] = isCanary ? NEVER : now;
+            sides.put("i" + i, isCanary ? ComparisonSide.CANARY : ComparisonSide.BASELINE);
+        }
+        if (canaries.isEmpty()) lastLostSeconds = Math.min(lastLostSeconds, now);
+        else if (firstGotSeconds == NEVER || lastLostSeconds != NEVER) {
+            firstGotSeconds = now;
+            lastLostSeconds = NEVER;
+        }
+        changedSeconds = now;
         newErrors = new NewErrors(List.copyOf(knownErrors));
-        long changedStep = step();
-        reference = log.readReference(changedStep);
-        while (now < delaySeconds) advance();
-        CanaryJudge judge = new CanaryJudge(log, changedStep);
+    }
+
+    void giveToAll() {
+        giveTo(sides.keySet());
+    }
+
+    /** Returns what the guards of a protected write say about its present canaries. */
+    StageReview review() {
         var evaluator = new StageEvaluator(
                 StageEvaluator.DEFAULT.alpha(),
                 Steps.DEFAULT.times(CanaryRule.STAGE_STEPS),
                 StageEvaluator.DEFAULT.pointsMin());
-        while (true) {
-            StageEvidence stage = new StageEvidence(
-                    List.of(), new StageEvidence.Canaries(1, 1, 0, 0), newErrors.evidence(), now * 1_000L, deployment);
-            CanaryJudge.Decision decision = judge.decide(
-                    analyze().review(evaluator, guards, stage, Map.of(), before, readCondition()),
-                    log,
-                    new CanaryJudge.Stage(Set.of("i0"), changedStep, true, now >= STEP * CanaryRule.DEADLINE_STEPS));
-            if (decision.result() != CanaryJudge.Result.WAITING) return decision;
-            advance();
-        }
+        StageEvidence stage = new StageEvidence(
+                List.of(), new StageEvidence.Canaries(1, 1, 0, 0), newErrors.evidence(), (now - changedSeconds) * 1_000L, "");
+        return analyze().review(evaluator, guards, stage, Map.of(), history, readCondition());
     }
 
-    SimulatedShop afterDeployment() {
-        deployment = "version 2";
-        return this;
+    int countInstances() {
+        return size.instances;
+    }
+
+    boolean isUp(String instance) {
+        return !down.contains(instance);
+    }
+
+    /** Returns the most instances that were dead or hung at the same time. */
+    int countMostOut() {
+        return mostOut;
     }
 
     private StageAnalysis analyze() {
         return new StageAnalysis(
                 store,
                 new ConnectedInstances(sides),
-                new StageReadings.Change(RELEASE_MILLIS, RELEASE_MILLIS),
+                new StageReadings.Change(RELEASE_MILLIS, RELEASE_MILLIS + changedSeconds * 1_000L),
                 Disturbances.NONE,
                 RELEASE_MILLIS + now * 1_000L);
     }
 
     private CanaryCondition readCondition() {
-        return CanaryCondition.read(log, reference, Set.of("i0"), reference.step());
+        Set<String> canaries = new TreeSet<>(sides.keySet());
+        canaries.removeIf(each -> sides.get(each) != ComparisonSide.CANARY);
+        return CanaryCondition.read(log, reference, canaries, reference.step() + changedSeconds / STEP);
     }
 
     void advance() {
@@ -218,9 +263,17 @@ final class SimulatedShop {
                 .forEach(each -> totals.put(each, new double[2]));
         boolean isReady = true;
         for (int time = at - STEP; time < at; time++) {
-            ShopSecond second =
-                    new ShopSecond(instance, time, time >= 0 && (instance == 0 || !hasCanary), severity, usual);
+            ShopSecond second = new ShopSecond(
+                    instance,
+                    time,
+                    new ShopSecond.Exposure(
+                            time >= gotSeconds[instance] && time < lostSeconds[instance] ? time - gotSeconds[instance] : -1,
+                            time >= firstGotSeconds && time < lastLostSeconds ? time - firstGotSeconds : -1),
+                    severity,
+                    usual,
+                    brokenUntil);
             scenario.effect().accept(second);
+            noteState("i" + instance, second);
             for (String each : second.errors) logError(each, instance, time);
             isReady = second.isReady;
             stuck[instance] = second.hanging == 0 ? 0 : Math.min(WORKERS, stuck[instance] + second.hanging * size.rate);
@@ -237,6 +290,7 @@ final class SimulatedShop {
                 }
             }
         }
+        if (down.contains("i" + instance)) return;
         long millis = RELEASE_MILLIS + at * 1_000L;
         double noise = StrictMath.exp(0.05 * random.nextGaussian());
         Map<SeriesId, Double> increases = new LinkedHashMap<>();
@@ -248,6 +302,14 @@ final class SimulatedShop {
         increases.forEach((id, increase) -> store.offer("shop", new Sample.Increase(id, millis, increase), millis));
         reportGauges(
                 instance, totals.values().stream().mapToDouble(each -> each[1]).sum() / STEP, isReady);
+    }
+
+    private void noteState(String instance, ShopSecond second) {
+        if (second.isUp) down.remove(instance);
+        else down.add(instance);
+        if (!second.isUp || (second.hanging > 0 && second.flows.isEmpty())) out.add(instance);
+        else out.remove(instance);
+        mostOut = Math.max(mostOut, out.size());
     }
 
     /** @param busy the mean number of requests in progress that end */

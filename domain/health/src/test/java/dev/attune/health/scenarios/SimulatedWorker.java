@@ -91,7 +91,7 @@ final class SimulatedWorker {
         return Steps.DEFAULT.at(millis());
     }
 
-    /** Runs the stage of a protected write until it is decided. */
+    /** Runs the first test of a protected write until it is decided. */
     CanaryJudge.Decision runProtected(int canary, boolean isHarmful) {
         isBroken[canary] = isHarmful;
         Set<String> canaries = Set.of("i" + canary);
@@ -108,7 +108,7 @@ final class SimulatedWorker {
             CanaryCondition condition = CanaryCondition.read(log, reference, canaries, changedStep);
             StageReview review = analyze(canary).review(evaluator, CanaryJudge.GUARDS, stage, Map.of(), before, condition);
             CanaryJudge.Decision decision = judge.decide(
-                    review, log, new CanaryJudge.Stage(canaries, changedStep, true, now >= STEP * CanaryRule.DEADLINE_STEPS));
+                    review, log, new CanaryJudge.Stage(canaries, changedStep, true, now >= STEP * CanaryRule.DEADLINE_STEPS, false));
             if (decision.result() != CanaryJudge.Result.WAITING) return decision;
             advance();
         }

@@ -42,7 +42,7 @@ final class WorkerScenariosTest {
             CanaryJudge.Decision stage = start(load, seed).runProtected(load.findConsumer(), false);
             SimulatedWorker unprotected = start(drawLoad(seed), seed);
             BakeVerdict baked = unprotected.runBake(unprotected.release(false));
-            if (stage.result() == CanaryJudge.Result.FAILED) alarms.add(seed + ", " + load + ": " + stage);
+            if (stage.result() == CanaryJudge.Result.DOUBT) alarms.add(seed + ", " + load + ": " + stage);
             else if (baked.result() == BakeVerdict.Result.WORSE) alarms.add(seed + ", " + load + ": " + baked);
             else if (stage.result() != CanaryJudge.Result.PASSED || baked.result() != BakeVerdict.Result.NO_HARM_SEEN)
                 unjudged++;
@@ -59,7 +59,7 @@ final class WorkerScenariosTest {
             WorkerLoad load = drawLoad(seed).keepBusy();
             SimulatedWorker worker = start(load, seed);
             CanaryJudge.Decision stage = worker.runProtected(load.findConsumer(), true);
-            if (stage.result() != CanaryJudge.Result.FAILED || worker.seconds() > 120)
+            if (stage.result() != CanaryJudge.Result.DOUBT || worker.seconds() > 120)
                 misses.add(seed + ", " + load + ": " + stage + " after " + worker.seconds() + " s\n");
         }
         assertThat(misses).isEmpty();

@@ -62,7 +62,7 @@ final class ConventionsTest {
                 good.andThen(id -> send(metric, id, Map.of(status, "200", route, "/pay"), 20, unit * 0.02));
         Consumer<String> bad = good.andThen(id -> send(metric, id, Map.of(status, "500", route, "/pay"), 20, 0));
 
-        assertThat(runStage(usual, bad).result()).isEqualTo(CanaryJudge.Result.FAILED);
+        assertThat(runStage(usual, bad).result()).isEqualTo(CanaryJudge.Result.DOUBT);
         assertThat(runBake(usual, bad)).isEqualTo("WORSE: 100% of 480 requests to /pay got 5xx responses (before: 0%)");
     }
 
@@ -154,7 +154,7 @@ final class ConventionsTest {
                             Map.of(),
                             before,
                             CanaryCondition.UNKNOWN);
-            var decision = judge.decide(review, log, new CanaryJudge.Stage(Set.of("i0"), first, true, steps >= 18));
+            var decision = judge.decide(review, log, new CanaryJudge.Stage(Set.of("i0"), first, true, steps >= 18, false));
             if (decision.result() != CanaryJudge.Result.WAITING) return decision;
             passStep(changed, usual);
         }

@@ -1,5 +1,7 @@
 package dev.attune.rollout.coordinate;
 
+import java.util.function.BinaryOperator;
+import java.util.Comparator;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Strategy;
@@ -78,20 +80,25 @@ final class CanaryReplacement {
         return canaryDied;
     }
 
-    /** Returns the transition that places one target of each application next in line, if the cohort of a stage would leave out an application. */
-    Optional<Transition> coverApplications(int stage) {
+    /**
+     * Returns the transition that places one target of each application next in line, if the cohort of a stage would leave out an application.
+     * A protected write also prefers a target that has work, and then one that it has not tested.
+     */
+    Optional<Transition> chooseCanaries(int stage) {
         if (!coversEveryApplication() || stage >= plan.stages().size()) return Optional.empty();
+        long next = record.at().bound() + TargetPlacement.PROMOTION_GAP;
+        Comparator<Map.Entry<InstanceRef, Target>> preference = Comparator.comparing(
+                        (Map.Entry<InstanceRef, Target> each) -> findPlace(each) > next)
+                .thenComparing(each -> !input.busy().contains(each.getKey()))
+                .thenComparing(each -> findPlace(each) == TargetPlacement.TESTED)
+                .thenComparingLong(this::findPlace);
         Map<String, Map.Entry<InstanceRef, Target>> first = new TreeMap<>();
         for (Map.Entry<InstanceRef, Target> each : rollout.targets().entrySet())
             if (!each.getValue().progress().state().isRefusal() && findPlace(each) != TargetPlacement.LAST)
-                first.merge(
-                        each.getKey().application(),
-                        each,
-                        (one, other) -> findPlace(one) <= findPlace(other) ? one : other);
-        if (first.size() < 2) return Optional.empty();
+                first.merge(each.getKey().application(), each, BinaryOperator.minBy(preference));
+        if (first.size() < 2 && record.kind() != RolloutKind.PROTECTED_WRITE) return Optional.empty();
         long wanted = StageCohort.of(rollout, plan, stage).bound();
         if (first.values().stream().allMatch(each -> findPlace(each) <= wanted)) return Optional.empty();
-        long next = record.at().bound() + TargetPlacement.PROMOTION_GAP;
         return Moves.mark(first.values().stream()
                 .filter(each -> findPlace(each) > next)
                 .map(each -> {
@@ -115,7 +122,7 @@ final class CanaryReplacement {
     /**
      * Adds the instances that have connected since the rollout began as targets. They are the last to become canaries.
      */
-    private Optional<Transition> enrolNewcomers() {
+    Optional<Transition> enrolNewcomers() {
         if (!input.rules().dropsTargets() || input.concerned().isEmpty()) return Optional.empty();
         long place = Math.max(0, record.at().bound());
         for (Map.Entry<InstanceRef, Target> each : rollout.targets().entrySet()) {
@@ -130,7 +137,7 @@ final class CanaryReplacement {
             TargetPlacement history =
                     known == null ? TargetPlacement.INITIAL : known.progress().placement();
             InstanceProgress offered = new InstanceProgress(InstanceState.OFFERED, "", record.step(), input.nowMillis())
-                    .withPlacement(history.withPlace(place));
+                    .withPlacement(history.place() == TargetPlacement.TESTED ? history : history.withPlace(place));
             changes.add(new InstanceChange(each, offered, known == null ? 0 : known.revision()));
         }
         return Moves.mark(changes);
@@ -161,7 +168,7 @@ final class CanaryReplacement {
                             ? pause(present, why)
                             : Moves.back(rollout, StopCause.FAILURE, why, input.nowMillis()));
         }
-        Optional<Transition> promotion = coverApplications(stage);
+        Optional<Transition> promotion = chooseCanaries(stage);
         if (promotion.isPresent()) return dropAbsent().or(() -> promotion);
         boolean addsApplication = coversEveryApplication() && wanted.countApplications() > present.countApplications();
         if (!vacated && !addsApplication && (size - present.members().size()) * TOLERATED_SHARE <= size)

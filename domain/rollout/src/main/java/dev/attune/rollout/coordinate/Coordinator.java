@@ -54,11 +54,15 @@ public final class Coordinator {
         if (phase.isEnd()) return Optional.empty();
         RestartSequence restarts = new RestartSequence(rollout, around);
         Newcomers newcomers = new Newcomers(rollout, around);
+        Optional<CanaryTests> tests = CanaryTests.of(rollout, around);
+        if (tests.isPresent() && rollout.record().isWithdrawn())
+            return failIfNeeded(rollout, around, Map.of()).or(tests.get()::resume);
         return giveUpOnAbsent(rollout, around, restarts)
                 .or(restarts::dropReplaced)
                 .or(restarts::expire)
                 .or(restarts::enrolForRollback)
                 .or(newcomers::excuse)
+                .or(() -> tests.flatMap(CanaryTests::endTest))
                 .or(() -> failIfNeeded(rollout, around, Map.of()))
                 .or(() -> Confirmation.require(rollout, around))
                 .or(() -> newcomers.enrol(restarts.isUnfinished()))

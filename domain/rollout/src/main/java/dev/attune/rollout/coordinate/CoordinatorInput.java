@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param verdict the latest verdict of the guards; null if there is none
  * @param atSwitch see {@link FleetCensus#findAtSwitch}; null until they are known
  * @param replacing see {@link FleetCensus#listReplacing}
+ * @param busy the targets of a protected write that have work; empty if that is unknown
  */
 public record CoordinatorInput(
         SortedSet<InstanceRef> concerned,
@@ -37,7 +38,8 @@ public record CoordinatorInput(
         Timers timers,
         @Nullable SortedSet<InstanceRef> atSwitch,
         Set<String> replacing,
-        ClusterRules rules) {
+        ClusterRules rules,
+        Set<InstanceRef> busy) {
     /**
      * The times that {@link Presence} measures within a step.
      *
@@ -71,7 +73,8 @@ public record CoordinatorInput(
                 new Timers(Map.of(), elapsedMillis, elapsedMillis),
                 Collections.emptySortedSet(),
                 Set.of(),
-                ClusterRules.NEWEST);
+                ClusterRules.NEWEST,
+ Set.of());
     }
 
     public CoordinatorInput {
@@ -79,6 +82,7 @@ public record CoordinatorInput(
         absentMillis = Collections.unmodifiableMap(new TreeMap<>(absentMillis));
         files = List.copyOf(files);
         replacing = Collections.unmodifiableSortedSet(new TreeSet<>(replacing));
+        busy = Set.copyOf(busy);
         if (elapsedMillis < 0)
             throw new IllegalArgumentException("elapsedMillis: " + elapsedMillis + " (expected: >= 0)");
     }
@@ -97,7 +101,8 @@ public record CoordinatorInput(
                 timers,
                 atSwitch == null ? null : subtract(atSwitch, hidden),
                 replacing,
-                rules);
+                rules,
+                busy);
     }
 
     private static SortedSet<InstanceRef> subtract(SortedSet<InstanceRef> all, Set<InstanceRef> hidden) {

@@ -86,8 +86,9 @@ public final class RollCall {
         return switch (next.phase()) {
             case CAN_COMMIT -> true;
             case STAGE ->
-                next.at().stage() > record.at().stage()
-                        || next.at().bound() > record.at().bound();
+                !next.isWithdrawn()
+                        && (next.at().stage() > record.at().stage()
+                                || next.at().bound() > record.at().bound());
             case DO_COMMIT -> next.cause() != StepCause.CRASH_LOOP;
             default -> false;
         };

@@ -18,6 +18,8 @@ import java.util.TreeMap;
  * @param members sorted by name
  */
 record StageCohort(long bound, List<InstanceRef> members) {
+    static final StageCohort EMPTY = new StageCohort(-1, List.of());
+
     /**
      * Returns the first remaining targets in cohort order: as many as the stage allows (R5), all that have the
      * release, and those that were promoted for their applications.

@@ -1,5 +1,6 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.rollout.record.StepCause;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
@@ -45,7 +46,7 @@ final class StageSequence {
         }
         Transition enter = Moves.enterStage(rollout, next, why, input.nowMillis());
         CanaryReplacement canaries = new CanaryReplacement(rollout, plan, input);
-        return canaries.dropAbsent().or(() -> canaries.coverApplications(next)).orElse(enter);
+        return canaries.dropAbsent().or(() -> canaries.chooseCanaries(next)).orElse(enter);
     }
 
     /** Returns the transition that ends the stage, if it is over. Call it only when every canary has responded. */
@@ -112,7 +113,10 @@ final class StageSequence {
         return switch (plan.undecided()) {
             case PAUSE -> new Transition.Move(record.withPaused(true, why), List.of(), false);
             case UNDO -> Moves.back(rollout, StopCause.INCONCLUSIVE, why, input.nowMillis());
-            case PROCEED -> enterNext(VerdictCause.UNJUDGED.encode("the release: " + why));
+            case PROCEED ->
+                record.isSecondTest()
+                        ? Moves.back(rollout, StopCause.GUARD, StepCause.UNTESTED.encode() + why, input.nowMillis())
+                        : enterNext(VerdictCause.UNJUDGED.encode("the release: " + why));
         };
     }
 

@@ -69,9 +69,20 @@ public sealed interface Transition {
      * @param pointers the updates of the files' pointers in the same transaction; may be empty
      * @param exact whether the move fails if any target has changed since it was read
      * @param cause null unless this move starts an abort or a rollback
+     * @param changes the updates of targets in the same transaction; usually empty
      */
-    record Move(RolloutRecord next, List<PointerMove> pointers, boolean exact, @Nullable StopCause cause)
+    record Move(
+            RolloutRecord next,
+            List<PointerMove> pointers,
+            boolean exact,
+            @Nullable StopCause cause,
+            List<InstanceChange> changes)
             implements Transition {
+        /** Creates a move that changes no target. */
+        public Move(RolloutRecord next, List<PointerMove> pointers, boolean exact, @Nullable StopCause cause) {
+            this(next, pointers, exact, cause, List.of());
+        }
+
         /** Creates a move that does not stop the rollout. */
         public Move(RolloutRecord next, List<PointerMove> pointers, boolean exact) {
             this(next, pointers, exact, null);
@@ -79,6 +90,17 @@ public sealed interface Transition {
 
         public Move {
             pointers = List.copyOf(pointers);
+            changes = List.copyOf(changes);
+        }
+
+        /** Returns this move with updates of targets. It is exact, which covers their revisions. */
+        Move with(List<InstanceChange> updates) {
+            return new Move(next, pointers, true, cause, updates);
+        }
+
+        /** Returns this move with another form of its record. */
+        public Move with(RolloutRecord record) {
+            return new Move(record, pointers, exact, cause, changes);
         }
 
         /**
@@ -94,6 +116,10 @@ public sealed interface Transition {
             if (exact) compares.add(targetsUnchanged(rollout));
             writes.add(Operation.Put.of(
                     RolloutKeys.record(record.environment(), record.number()), RolloutRecordCodec.encode(next)));
+            for (InstanceChange each : changes)
+                writes.add(Operation.Put.of(
+                        RolloutKeys.instance(record.environment(), record.number(), each.instance()),
+                        RolloutRecordCodec.encode(each.next())));
             for (Part each : pointerParts) {
                 compares.addAll(each.compares());
                 writes.addAll(each.writes());

@@ -76,7 +76,7 @@ public sealed interface Strategy {
             /** Rolls back. */
             UNDO,
             /**
-             * Goes on, and says so in the reason; a doubt rolls back. Only the write of a protected environment has it. Its instances have
+             * Goes on, and says so in the reason, unless a first test has failed. Only the write of a protected environment has it. Its instances have
              * voted, its writer waits for the outcome, and it never pauses.
              */
             PROCEED

@@ -1,5 +1,6 @@
 package dev.attune.rollout.record;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.kv.KeyValue;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,18 @@ public record Rollout(RolloutRecord record, long recordRevision, SortedMap<Insta
                                 .map(Target::progress)
                                 .anyMatch(each ->
                                         each.dropped() || !each.placement().isOriginal()));
+    }
+
+    /** Returns whether a doubtful failure of a canary would lead to a second test. */
+    public boolean allowsSecondTest() {
+        return record.kind() == RolloutKind.PROTECTED_WRITE && !record.isSecondTest() && !hasRestarts();
+    }
+
+    /** Returns whether a target has started with the release, or waits for its restart. */
+    public boolean hasRestarts() {
+        return targets.values().stream()
+                .map(Target::progress)
+                .anyMatch(each -> each.mayRunRelease() || each.state() == InstanceState.RESTART_PENDING);
     }
 
     /** Returns a copy that later changes to the targets do not affect. */

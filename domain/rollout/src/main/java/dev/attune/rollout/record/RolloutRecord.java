@@ -67,6 +67,18 @@ public record RolloutRecord(
         return StepCause.decode(reason);
     }
 
+    /** Returns whether this is a protected write between two tests, whose value no instance has. */
+    public boolean isWithdrawn() {
+        return phase() == Phase.STAGE
+                && at.bound() < 0
+                && (cause() == StepCause.TEST_FAILED || cause() == StepCause.CANARY_IDLE);
+    }
+
+    /** Returns whether this is a protected write whose first test has failed. */
+    public boolean isSecondTest() {
+        return kind() == RolloutKind.PROTECTED_WRITE && at.stage() > 0;
+    }
+
     public long step() {
         return at.step();
     }

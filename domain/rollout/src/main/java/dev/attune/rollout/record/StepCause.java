@@ -10,6 +10,12 @@ public enum StepCause {
     CRASH_LOOP("no instance was running, so the next processes to start tested the release"),
     /** A tuning step was rolled back so that a write could have its canary. That says nothing about the step. */
     GAVE_WAY("it gave way to a write by "),
+    /** The first test of a protected write has failed, and its value is withdrawn until the second. */
+    TEST_FAILED("the first test failed "),
+    /** The value of a protected write is withdrawn from a canary without work. */
+    CANARY_IDLE("the test begins again, because "),
+    /** A protected write is rolled back without evidence against it. */
+    UNTESTED("it could not be tested: "),
     /** No decision depends on the reason. */
     OTHER("");
 

@@ -17,6 +17,9 @@ public record TargetPlacement(long place, int canaryStops, int otherStops) {
     /** The position of a target that has neither voted nor been a canary, because it came too late. It occurs only after the switch. */
     public static final long NEWCOMER = LAST - 1;
 
+    /** The position of a former canary of a protected write. It leaves room for the instances that join later. */
+    public static final long TESTED = LAST - (1L << 50);
+
     /** How far behind the cohort's bound a target is placed so that it becomes the canary of its application. */
     public static final long PROMOTION_GAP = 512;
 

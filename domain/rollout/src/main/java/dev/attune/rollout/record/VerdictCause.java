@@ -2,12 +2,20 @@ package dev.attune.rollout.record;
 
 import java.util.stream.Stream;
 
-/** Why a verdict says little about the release. Wire-stable, and stored like a {@link TargetCause}. */
+/** What a verdict means beyond its judgement. Wire-stable, and stored like a {@link TargetCause}. */
 public enum VerdictCause {
     /** The guards did not run to their end, so the verdict is undecided. */
     UNEVALUATED("the guards could not be evaluated: "),
     /** A protected write passes a stage that proves little. */
     UNJUDGED("the canary could not judge "),
+    /** The canary of a protected write has failed. That may have another cause, unless its value is already withdrawn. */
+    DOUBT("it was stopped "),
+    /** The canary has no work, and another instance has. */
+    IDLE("another canary is needed: "),
+    /** The value is withdrawn, and the instances are well enough for a test. */
+    WELL("the instances are well"),
+    /** The doubt about a protected write cannot be settled. */
+    UNTESTED("no test is possible: "),
     /** No decision depends on the reason. */
     OTHER("");
 
@@ -20,6 +28,11 @@ public enum VerdictCause {
     /** Returns the reason to store for this cause. */
     public String encode(String detail) {
         return stored + detail;
+    }
+
+    /** Returns the detail of a reason that has this cause. */
+    public String readDetail(String reason) {
+        return reason.substring(stored.length());
     }
 
     /** Returns the cause of the reason that is stored in a verdict or its evidence. */

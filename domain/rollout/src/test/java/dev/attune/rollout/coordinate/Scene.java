@@ -42,6 +42,7 @@ final class Scene {
     private Map<InstanceRef, Long> restarting = Map.of();
     private @Nullable VerdictRecord verdict;
     boolean polls = true;
+    Set<InstanceRef> busy = Set.of();
     List<PointerMove> pointers = List.of();
 
     @Nullable StopCause cause;
@@ -83,7 +84,8 @@ final class Scene {
                 new CoordinatorInput.Timers(restarting, elapsed - votedAt, elapsed),
                 census.findAtSwitch(rollout()),
                 census.listReplacing(rollout()),
-                rules);
+                rules,
+                busy);
     }
 
     /** Carries out what is due until nothing is. */
@@ -111,6 +113,7 @@ final class Scene {
             record = move.next();
             recordRevision = revision;
             pointers = move.pointers();
+            move.changes().forEach(each -> instances.put(each.instance(), new Target(each.next(), revision)));
             if (move.cause() != null) cause = move.cause();
         }
     }

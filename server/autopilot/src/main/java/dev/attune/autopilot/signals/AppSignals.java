@@ -386,6 +386,10 @@ final class AppSignals {
         return deployments.since(millis);
     }
 
+    synchronized Map<String, String> listVersions() {
+        return deployments.listVersions();
+    }
+
     /** Runs a query on the store while holding the monitor. The function must not retain the store. */
     synchronized <T> T ask(Function<SignalStore, T> question) {
         return question.apply(store);

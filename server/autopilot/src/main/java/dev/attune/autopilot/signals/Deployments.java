@@ -61,6 +61,13 @@ final class Deployments {
         else if (isFirst) note(instance + " came with version " + version, nowMillis);
     }
 
+    /** Returns the version of each instance that has reported one, through the first protocol that has it. */
+    Map<String, String> listVersions() {
+        Map<String, String> all = new TreeMap<>();
+        versions.values().forEach(known -> known.forEach(all::putIfAbsent));
+        return all;
+    }
+
     /** Estimates the memory of the known versions and deployments. */
     long bytes() {
         return (ENTRY_BYTES + 2L * entryLengthMax)

@@ -216,6 +216,12 @@ public final class LeaderSignalStore {
         return signals == null ? Optional.empty() : signals.deployedSince(millis);
     }
 
+    /** Returns the version of the code of each instance that has reported one. */
+    public Map<String, String> listVersions(SignalScope scope) {
+        AppSignals signals = applications.get(scope);
+        return signals == null ? Map.of() : signals.listVersions();
+    }
+
     /** Returns the applications whose metrics are stored. */
     public List<SignalScope> applications() {
         return List.copyOf(applications.keySet());

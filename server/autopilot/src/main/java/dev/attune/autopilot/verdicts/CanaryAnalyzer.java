@@ -174,7 +174,7 @@ public final class CanaryAnalyzer {
         boolean isProtected = record.kind() == RolloutKind.PROTECTED_WRITE || name.endsWith(FIRST_STAGE);
         StageWatch watch =
                 new StageWatch(dependencies.signals(), specs, times, () -> isProtected || guards.comparesRoutes());
-        if (name.endsWith(FIRST_STAGE)) watch.protect();
+        if (isProtected) watch.protect();
         reads.one(RolloutKeys.verdict(record.environment(), record.number()), ReadLevel.STALE)
                 .ifPresent(stored -> watch.takeOver(RolloutRecordCodec.decodeVerdict(stored.value())));
         synchronized (this) {

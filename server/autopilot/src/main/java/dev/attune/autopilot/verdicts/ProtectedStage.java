@@ -6,94 +6,165 @@ import dev.attune.autopilot.signals.LeaderTraffic;
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.health.canary.CanaryJudge;
+import dev.attune.health.canary.CanaryJudge.Decision;
+import dev.attune.health.canary.CanaryJudge.Result;
 import dev.attune.health.canary.CanaryRule;
 import dev.attune.health.guards.StageReview;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.rollout.plan.RolloutKind;
+import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.TargetPlacement;
 import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.signals.series.ComparisonSide;
 import dev.attune.signals.series.Steps;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /** Combines the {@link CanaryJudge}s of the applications that one protected write affects. Not thread-safe. */
 final class ProtectedStage {
+    private static final int REPLACEMENTS_MAX = 2;
+
     private final LeaderTraffic traffic;
     private final Map<SignalScope, CanaryJudge> judges = new HashMap<>();
+    // The steps of the rollout in which a canary was found idle.
+    private final Set<Long> idleSteps = new TreeSet<>();
     private long startMillis = Long.MAX_VALUE;
+    // The reason of the rollback if the latest failure proves harm.
+    private String stop = "";
 
     ProtectedStage(LeaderSignalStore signals) {
         this.traffic = new LeaderTraffic(signals);
     }
 
     /**
-     * Returns the verdict for the present step.
+     * Returns the verdict on a test.
      *
      * @param reviews what the guards say about each application that has a canary
      * @param changedMillis when the present canaries got the release
      */
     VerdictRecord decide(
-            RolloutRecord record,
+            Rollout rollout,
             ComparisonGroups sides,
             Map<SignalScope, StageReview> reviews,
             long changedMillis,
             long nowMillis) {
+        RolloutRecord record = rollout.record();
+        if (reviews.isEmpty()) return verdict(record, Judgement.UNDECIDED, "no instance has the release yet");
         Steps steps = traffic.steps();
-        // The time that a canary takes to restart does not count.
-        startMillis = Math.min(
-                startMillis,
-                record.plan().restarts().isRequested()
-                        ? changedMillis
-                        : record.times().createdMillis());
-        // A canary that replaces another one late still gets a whole stage.
+        // The time that a canary takes to restart does not count, and neither does that of an earlier test.
+        boolean beganLate = record.plan().restarts().isRequested() || record.isSecondTest() || !idleSteps.isEmpty();
+        startMillis = Math.min(startMillis, beganLate ? changedMillis : record.times().createdMillis());
+        // A canary that replaces a stopped one late still gets a whole stage.
         boolean overdue = nowMillis
                 >= Math.max(
                         startMillis + steps.times(CanaryRule.DEADLINE_STEPS),
                         changedMillis + steps.times(CanaryRule.STAGE_STEPS));
         boolean hasHistory = traffic.sinceMillis() <= nowMillis - steps.times(LeaderSurvey.HISTORY_STEPS);
-        List<String> gaps = new ArrayList<>();
-        String awaited = reviews.isEmpty() ? "no instance has the release yet" : "";
-        for (Map.Entry<SignalScope, StageReview> each : reviews.entrySet()) {
-            SignalScope scope = each.getKey();
+        boolean mayReplace = record.kind() == RolloutKind.PROTECTED_WRITE && idleSteps.size() < REPLACEMENTS_MAX;
+        SortedMap<SignalScope, Decision> decisions = new TreeMap<>();
+        reviews.forEach((scope, review) -> {
             var stage = new CanaryJudge.Stage(
-                    sides.list(scope, ComparisonSide.CANARY), steps.at(changedMillis), hasHistory, overdue);
-            CanaryJudge.Decision decision = traffic.read(
-                    new InstanceScope(scope.environment(), scope.application()),
-                    nowMillis,
-                    log -> judges.computeIfAbsent(
-                                    scope,
-                                    none -> new CanaryJudge(
-                                            log,
-                                            steps.at(Math.min(
-                                                    nowMillis, record.times().phaseMillis()))))
-                            .decide(each.getValue(), log, stage));
-            switch (decision.result()) {
-                case FAILED -> {
-                    String canary = scope.application() + "/" + String.join(", ", stage.canaries());
-                    String reason = "it was stopped on the canary " + canary + ": " + decision.reason();
-                    return new VerdictRecord(
-                            record.step(),
-                            Judgement.FAILED,
-                            0,
-                            traffic.read(
-                                    new InstanceScope(scope.environment(), scope.application()),
-                                    nowMillis,
-                                    log -> StageAdvice.addTo(reason, record, log, stage)));
-                }
-                case WAITING -> awaited = decision.reason();
-                case NOT_JUDGED ->
-                    gaps.add(VerdictCause.UNJUDGED.encode(scope.application() + ": " + decision.reason()));
-                case PASSED -> {}
-            }
+                    sides.list(scope, ComparisonSide.CANARY), steps.at(changedMillis), hasHistory, overdue, mayReplace);
+            decisions.put(scope, ask(record, scope, nowMillis, (judge, log) -> judge.decide(review, log, stage)));
+        });
+        SignalScope worst = findWorst(decisions);
+        Set<String> canaries = sides.list(worst, ComparisonSide.CANARY);
+        VerdictRecord verdict = combine(record, decisions, worst, canaries);
+        if (verdict.judgement() != Judgement.FAILED) return verdict;
+        // Only the time of the test shows whether its effect may be intended.
+        stop = ask(
+                record,
+                worst,
+                nowMillis,
+                (judge, log) -> StageAdvice.addTo(verdict.reason(), record, log, canaries, steps.at(changedMillis)));
+        return rollout.allowsSecondTest() ? verdict : verdict(record, Judgement.FAILED, stop);
+    }
+
+    /** Returns the verdict on a write whose value is withdrawn. */
+    VerdictRecord awaitRecovery(Rollout rollout, ComparisonGroups sides, long withdrawnMillis, long nowMillis) {
+        RolloutRecord record = rollout.record();
+        startMillis = Long.MAX_VALUE;
+        long step = traffic.steps().at(withdrawnMillis);
+        SortedMap<SignalScope, Decision> decisions = new TreeMap<>();
+        for (SignalScope scope : sides.byScope().keySet()) {
+            List<String> tested = listTested(rollout, scope);
+            decisions.put(scope, ask(record, scope, nowMillis, (judge, log) -> judge.awaitRecovery(log, step, tested)));
         }
-        if (!awaited.isEmpty()) return new VerdictRecord(record.step(), Judgement.UNDECIDED, 0, awaited);
-        return new VerdictRecord(
-                record.step(),
-                Judgement.PASSED,
-                0,
-                gaps.isEmpty() ? "no guard found a problem" : String.join("; ", gaps));
+        if (decisions.isEmpty()) return verdict(record, Judgement.UNDECIDED, "no instance is connected");
+        return combine(record, decisions, findWorst(decisions), Set.of());
+    }
+
+    private static List<String> listTested(Rollout rollout, SignalScope scope) {
+        return rollout.targets().entrySet().stream()
+                .filter(each -> each.getKey().application().equals(scope.application())
+                        && !each.getValue().progress().dropped()
+                        && each.getValue().progress().placement().place() == TargetPlacement.TESTED)
+                .map(each -> each.getKey().id())
+                .toList();
+    }
+
+    private <T> T ask(
+            RolloutRecord record, SignalScope scope, long nowMillis, BiFunction<CanaryJudge, TrafficLog, T> question) {
+        long step = traffic.steps().at(Math.min(nowMillis, record.times().phaseMillis()));
+        return traffic.read(
+                new InstanceScope(scope.environment(), scope.application()),
+                nowMillis,
+                log -> question.apply(judges.computeIfAbsent(scope, none -> new CanaryJudge(log, step)), log));
+    }
+
+    private static SignalScope findWorst(SortedMap<SignalScope, Decision> decisions) {
+        return decisions.entrySet().stream()
+                .max(Comparator.comparing(each -> each.getValue().result()))
+                .orElseThrow()
+                .getKey();
+    }
+
+    private VerdictRecord combine(
+            RolloutRecord record, Map<SignalScope, Decision> decisions, SignalScope worst, Set<String> canaries) {
+        Decision decision = decisions.getOrDefault(worst, new Decision(Result.WAITING, ""));
+        String canary = "the canary " + worst.application() + "/" + String.join(", ", canaries);
+        return switch (decision.result()) {
+            case PASSED -> verdict(record, Judgement.PASSED, "no guard found a problem");
+            case NOT_JUDGED -> verdict(record, Judgement.PASSED, describeGaps(decisions));
+            case WELL -> verdict(record, Judgement.UNDECIDED, VerdictCause.WELL.encode(""));
+            case WAITING -> verdict(record, Judgement.UNDECIDED, decision.reason());
+            case IDLE -> {
+                idleSteps.add(record.step());
+                yield verdict(record, Judgement.UNDECIDED, VerdictCause.IDLE.encode(canary + " " + decision.reason()));
+            }
+            case UNTESTED -> {
+                String why = record.isWithdrawn()
+                        ? worst.application() + " did not get well without the value"
+                        : "its second test left a doubt on " + canary;
+                if (!decision.reason().isEmpty()) why += ": " + decision.reason();
+                yield verdict(record, Judgement.UNDECIDED, VerdictCause.UNTESTED.encode(StageAdvice.addRepetition(why, record)));
+            }
+            case DOUBT ->
+                verdict(record, Judgement.FAILED, VerdictCause.DOUBT.encode("on " + canary + ": " + decision.reason()));
+            case FAILED -> verdict(record, Judgement.FAILED, stop);
+        };
+    }
+
+    private static String describeGaps(Map<SignalScope, Decision> decisions) {
+        return decisions.entrySet().stream()
+                .filter(each -> each.getValue().result() == Result.NOT_JUDGED)
+                .map(each -> VerdictCause.UNJUDGED.encode(
+                        each.getKey().application() + ": " + each.getValue().reason()))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static VerdictRecord verdict(RolloutRecord record, Judgement judgement, String reason) {
+        return new VerdictRecord(record.step(), judgement, 0, reason);
     }
 }

@@ -1,26 +1,32 @@
 package dev.attune.autopilot.verdicts;
 
+import java.util.Set;
 import dev.attune.api.rollouts.IntentAdvice;
 import dev.attune.config.record.Excerpts;
 import dev.attune.health.canary.CanaryEffect;
-import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.rollout.record.RolloutRecord;
 
-/** Tells the writer of a stopped write how to confirm it. */
+/** Tells the writer of a stopped write how to confirm or repeat it. */
 final class StageAdvice {
     private static final int REASON_LENGTH_MAX = RolloutRecord.REASON_MAX / 2;
 
     private StageAdvice() {}
 
     /** Returns the reason of a failed stage, with the command that repeats the write if {@code --intended} would excuse its harm. */
-    static String addTo(String reason, RolloutRecord record, TrafficLog log, CanaryJudge.Stage stage) {
-        Period period = Period.sum(log.readSince(stage.changedStep() + 1));
+    static String addTo(String reason, RolloutRecord record, TrafficLog log, Set<String> canaries, long changedStep) {
+        Period period = Period.sum(log.readSince(changedStep + 1));
         if (!CanaryEffect.mayBeIntended(
-                period, stage.canaries(), log.readReference(log.step()).stepSeconds())) return reason;
+                period, canaries, log.readReference(log.step()).stepSeconds())) return reason;
         return IntentAdvice.append(
                 Excerpts.truncate(reason, REASON_LENGTH_MAX),
                 IntentAdvice.repeatRollout(record.environment(), record.number()));
+    }
+
+    /** Returns the reason of a write that could not be tested, with the command that tests it again. */
+    static String addRepetition(String reason, RolloutRecord record) {
+        return Excerpts.truncate(reason, REASON_LENGTH_MAX / 2) + ". That may have another cause. To test it again, run: attune repeat "
+                + record.environment() + " --rollout " + record.number();
     }
 }

@@ -1,5 +1,6 @@
 package dev.attune.autopilot.verdicts;
 
+import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.api.rollouts.StageAssessment;
@@ -25,7 +26,6 @@ import dev.attune.health.verdict.Verdict;
 import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
@@ -83,6 +83,7 @@ final class StageWatch {
     private SortedMap<SignalScope, SortedMap<String, ComparisonSide>> compared = new TreeMap<>();
     private String owner = "";
     private boolean protects;
+    private boolean retests;
     private long rollout;
     private long retryMillis;
     private String timeoutReason = "";
@@ -143,10 +144,14 @@ final class StageWatch {
         charts.moveTo(record.step());
         Strategy.Progressive progressive = (Strategy.Progressive) record.plan().strategy();
         long minimum = progressive.stages().get(stage).minimumMillis();
-        return Optional.of(judge(record, sides, minimum, nowMillis));
+        if (!record.isWithdrawn()) return Optional.of(judge(rollout, sides, minimum, nowMillis));
+        VerdictRecord verdict = protection.awaitRecovery(rollout, sides, changedAtMillis, nowMillis);
+        return Optional.of(new Finding(
+                verdict, evidence(record, verdict.judgement(), verdict.reason(), new EvidenceCollector(), nowMillis)));
     }
 
-    private Finding judge(RolloutRecord record, ComparisonGroups sides, long minimumMillis, long nowMillis) {
+    private Finding judge(Rollout current, ComparisonGroups sides, long minimumMillis, long nowMillis) {
+        RolloutRecord record = current.record();
         warnings.clear();
         unevaluated.clear();
         Map<SignalScope, StageReview> reviews = new TreeMap<>();
@@ -162,8 +167,8 @@ final class StageWatch {
             shown.add(one.stage().verdict(), json(scope, sides, one));
             reviews.put(scope, one);
         }
-        if (protects || record.kind() == RolloutKind.PROTECTED_WRITE) {
-            VerdictRecord decided = protection.decide(record, sides, reviews, changedAtMillis, nowMillis);
+        if (protects) {
+            VerdictRecord decided = protection.decide(current, sides, reviews, changedAtMillis, nowMillis);
             return new Finding(decided, evidence(record, decided.judgement(), decided.reason(), shown, nowMillis));
         }
         Optional<SignalScope> worstScope = reviews.keySet().stream()
@@ -230,11 +235,14 @@ final class StageWatch {
             checkedStep = Long.MIN_VALUE;
             return;
         }
-        // The evidence of a counting guard carries over to the next stage.
+        // Another test of a protected write starts afresh, and compares with the time before the first.
+        retests |= record.isWithdrawn();
+        // Otherwise the evidence of a counting guard carries over to the next stage.
         earlier.putAll(inStage);
+        if (retests) earlier.clear();
         inStage.clear();
+        if (stage < 0 || !retests) begunMillis = Math.min(record.times().phaseMillis(), nowMillis);
         stage = record.at().stage();
-        begunMillis = Math.min(record.times().phaseMillis(), nowMillis);
         histories.noteStage(begunMillis);
         changedAtMillis = -1;
         checkedStep = Long.MIN_VALUE;
@@ -246,7 +254,7 @@ final class StageWatch {
             signals.want(scope, owner, Guards.selectors(guards), List.of());
             signals.compare(scope, cohorts);
             // The canaries may already have the release when the stage is first seen here.
-            signals.watchErrors(scope, owner, cohorts, record.times().phaseMillis());
+            signals.watchErrors(scope, owner, cohorts, begunMillis);
         });
     }
 
@@ -261,13 +269,16 @@ final class StageWatch {
     }
 
     private StageReview evaluate(ComparisonGroups sides, SignalScope scope, long minimumMillis, long nowMillis) {
-        SortedMap<String, ComparisonSide> cohorts = sides.byScope().getOrDefault(scope, new TreeMap<>());
+        SortedMap<String, ComparisonSide> all = sides.byScope().getOrDefault(scope, new TreeMap<>());
+        SortedMap<String, ComparisonSide> cohorts = protects ? selectSameVersion(scope, all) : all;
         long elapsed = Math.max(0, nowMillis - changedAtMillis);
         StageEvaluator evaluator = new StageEvaluator(
                 StageEvaluator.DEFAULT.alpha(),
                 Math.max(signals.steps().times(PASS_STEPS_MIN), minimumMillis),
                 StageEvaluator.DEFAULT.pointsMin());
+        // A protected write has nobody to ask, and a second test for what a deployment may have caused.
         String deployment = signals.deployedSince(scope, begunMillis - DEPLOYMENT_MARGIN_MILLIS)
+                .filter(any -> !protects)
                 .orElse("");
         boolean asked = guards.stream().anyMatch(GuardSpec.NewErrors.class::isInstance);
         List<NewError> errors = asked ? signals.newErrors(scope, owner) : List.of();
@@ -305,6 +316,19 @@ final class StageWatch {
                         Verdict.INCONCLUSIVE, "errors were logged, and it is not known yet which errors are usual"),
                 review.concern(),
                 review.charts());
+    }
+
+    /** Leaves out the instances that run other code than the canaries, unless all do. */
+    private SortedMap<String, ComparisonSide> selectSameVersion(
+            SignalScope scope, SortedMap<String, ComparisonSide> cohorts) {
+        Map<String, String> versions = signals.listVersions(scope);
+        Set<String> tested = cohorts.entrySet().stream()
+                .filter(each -> each.getValue() == ComparisonSide.CANARY)
+                .map(each -> versions.getOrDefault(each.getKey(), ""))
+                .collect(Collectors.toSet());
+        SortedMap<String, ComparisonSide> same = new TreeMap<>(cohorts);
+        same.keySet().removeIf(each -> !tested.contains(versions.getOrDefault(each, "")));
+        return same.containsValue(ComparisonSide.BASELINE) ? same : cohorts;
     }
 
     /** This is a query of its own, so that its timeout cannot keep the stage from passing. */

@@ -1,5 +1,7 @@
 package dev.attune.autopilot.wiring;
 
+import dev.attune.health.canary.Workload;
+import dev.attune.services.rollouts.BusyInstances;
 import dev.attune.autopilot.otlp.OtlpRoutes;
 import dev.attune.autopilot.prometheus.AlertRoutes;
 import dev.attune.autopilot.prometheus.AlertService;
@@ -82,6 +84,11 @@ final class AutopilotWiring implements Autopilot {
     @Override
     public TrafficSurvey survey() {
         return survey;
+    }
+
+    @Override
+    public BusyInstances busyInstances() {
+        return application -> traffic().read(application, clock.millis(), Workload::listBusy);
     }
 
     @Override

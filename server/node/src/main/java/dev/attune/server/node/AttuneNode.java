@@ -356,7 +356,7 @@ public final class AttuneNode implements AutoCloseable {
         Autopilot autopilot =
                 createAutopilot(new AutopilotProvider.Sources(core.keyspace(), files, policies, directory, connected));
         survey.complete(autopilot.survey());
-        RolloutParts rollouts = services.createRollouts(directory, autopilot.guardCheck());
+        RolloutParts rollouts = services.createRollouts(directory, autopilot);
         Autopilot.Engine tuning = autopilot.createEngine(rollouts);
         ChangeService changes = services.mount(table, leader, directory, rollouts, tuning, autopilot);
         rollouts.mount(table);

@@ -40,7 +40,6 @@ import dev.attune.services.publish.CanaryRoutes;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.publish.PublishRoutes;
 import dev.attune.services.retention.ReleaseRetention;
-import dev.attune.services.rollouts.GuardCheck;
 import dev.attune.services.rollouts.ParticipantRoutes;
 import dev.attune.services.rollouts.RolloutNode;
 import dev.attune.services.rollouts.RolloutParts;
@@ -116,15 +115,16 @@ final class ServiceWiring {
         return fileServices;
     }
 
-    RolloutParts createRollouts(InstanceDirectory instances, GuardCheck guards) {
+    RolloutParts createRollouts(InstanceDirectory instances, Autopilot autopilot) {
         RolloutNode.Dependencies dependencies = new RolloutNode.Dependencies(
                 core.keyspace(),
                 core.threads().background(),
                 core.threads().timer(),
                 () -> core.status().isLeader(),
                 clock,
-                core.host().memory());
-        return new RolloutParts(dependencies, fileServices.pipeline(), files, instances, audit, guards);
+                core.host().memory(),
+                autopilot.busyInstances());
+        return new RolloutParts(dependencies, fileServices.pipeline(), files, instances, audit, autopilot.guardCheck());
     }
 
     /** Mounts the routes of the services and workflows. Returns the service for changes, which the compatibility APIs share. */

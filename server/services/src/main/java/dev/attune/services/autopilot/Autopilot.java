@@ -1,5 +1,6 @@
 package dev.attune.services.autopilot;
 
+import dev.attune.services.rollouts.BusyInstances;
 import dev.attune.http.RouteTable;
 import dev.attune.http.metrics.MetricsText;
 import dev.attune.services.problems.ProblemSource;
@@ -22,6 +23,8 @@ public interface Autopilot {
 
     /** Returns what protected environments need to know about traffic. */
     TrafficSurvey survey();
+
+    BusyInstances busyInstances();
 
     /** Sets the servers that run the PromQL of guards and policies, by environment. */
     void usePrometheus(Map<String, PrometheusServer> servers);

@@ -1,5 +1,7 @@
 package dev.attune.services.rollouts;
 
+import dev.attune.config.instance.InstanceScope;
+import java.util.HashMap;
 import dev.attune.config.instance.FleetView;
 import dev.attune.rollout.coordinate.FleetCensus;
 import dev.attune.rollout.coordinate.InstanceChange;
@@ -33,9 +35,11 @@ import java.util.stream.Stream;
 final class Enrolment {
     private final InstanceDirectory directory;
     private final OverriddenInstances overridden;
+    private final BusyInstances busy;
 
-    Enrolment(KeyspaceClient store, InstanceDirectory directory) {
+    Enrolment(KeyspaceClient store, InstanceDirectory directory, BusyInstances busy) {
         this.directory = directory;
+        this.busy = busy;
         this.overridden = new OverriddenInstances(store, directory);
     }
 
@@ -62,6 +66,16 @@ final class Enrolment {
                 new TreeSet<>(Futures.await(silent(record)).value());
         if (!candidates.isEmpty()) candidates.removeAll(overridden.find(record));
         return candidates;
+    }
+
+    /** Returns those of some instances that have work. Blocks. */
+    Set<InstanceRef> selectBusy(String environment, List<InstanceRef> instances) {
+        Map<String, Set<String>> ids = new HashMap<>();
+        return instances.stream()
+                .filter(each -> ids.computeIfAbsent(
+                                each.application(), name -> busy.list(new InstanceScope(environment, name)))
+                        .contains(each.id()))
+                .collect(Collectors.toSet());
     }
 
     /** Polls the affected instances that understand directives. They become the targets. */

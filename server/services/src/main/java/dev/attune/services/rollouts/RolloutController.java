@@ -1,5 +1,6 @@
 package dev.attune.services.rollouts;
 
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.config.instance.FleetView;
 import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryBudget;
@@ -48,6 +49,7 @@ final class RolloutController {
     private static final Logger LOG = LoggerFactory.getLogger(RolloutController.class);
 
     private static final long ENROL_RETRY_MILLIS = 500;
+    private static final long WORK_REFRESH_MILLIS = 5_000;
     // Each poll holds the ids of a rollout's instances, and many queued rollouts can start at once.
     private static final int CONCURRENT_ENROLMENTS = 16;
 
@@ -95,6 +97,9 @@ final class RolloutController {
         final RollCall rollCall = new RollCall(() -> ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
         boolean callingRoll;
         long enrolAtMillis = Long.MIN_VALUE;
+        // The targets that have work, and when to ask for them again.
+        Set<InstanceRef> working = Set.of();
+        long askWorkAtMillis = Long.MIN_VALUE;
         boolean busy;
         // The revision that the watch must reach before the next step.
         long awaited;
@@ -163,6 +168,10 @@ final class RolloutController {
         }
         if (state.seekDue || (state.census.needsPoll(rollout) && state.soughtStep != record.step()))
             seekNewcomers(id, record, state);
+        if (choosesCanaries(rollout) && host.monotonicMillis().getAsLong() >= state.askWorkAtMillis) {
+            askForWork(rollout, state);
+            return;
+        }
         CoordinatorInput input = buildInput(id, rollout, state);
         state.files = List.of();
 
@@ -174,6 +183,22 @@ final class RolloutController {
                 .ifPresent(transition -> execute(rollout.copy(), transition, state));
         if (!state.busy && !state.callingRoll)
             state.rollCall.findDuePoll(rollout, now).ifPresent(call -> callRoll(rollout, state, call));
+    }
+
+    private static boolean choosesCanaries(Rollout rollout) {
+        RolloutRecord record = rollout.record();
+        return record.kind() == RolloutKind.PROTECTED_WRITE
+                && (record.phase() == Phase.PENDING || record.isWithdrawn() || rollout.isFleetChanging());
+    }
+
+    private void askForWork(Rollout rollout, LeaderState state) {
+        String environment = rollout.record().environment();
+        List<InstanceRef> targets = List.copyOf(
+                state.affected == null ? rollout.targets().keySet() : state.affected);
+        state.busy = true;
+        state.askWorkAtMillis = host.monotonicMillis().getAsLong() + WORK_REFRESH_MILLIS;
+        onWorker(() -> enrolment.selectBusy(environment, targets))
+                .whenComplete((found, failure) -> onLane(state, failure, () -> state.working = found));
     }
 
     private void callRoll(Rollout rollout, LeaderState state, long call) {
@@ -267,7 +292,8 @@ final class RolloutController {
                 timers,
                 state.census.findAtSwitch(rollout),
                 state.census.listReplacing(rollout),
-                rules);
+                rules,
+                state.working);
     }
 
     private void execute(Rollout rollout, Transition transition, LeaderState state) {

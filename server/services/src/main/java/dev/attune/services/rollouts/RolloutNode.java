@@ -103,7 +103,19 @@ public final class RolloutNode implements Voters {
             ScheduledExecutorService timer,
             BooleanSupplier leading,
             Clock clock,
-            MemoryBudget memory) {}
+            MemoryBudget memory,
+            BusyInstances busy) {
+        /** Creates those of a node without metrics. */
+        public Dependencies(
+                Keyspace keyspace,
+                Executor workers,
+                ScheduledExecutorService timer,
+                BooleanSupplier leading,
+                Clock clock,
+                MemoryBudget memory) {
+            this(keyspace, workers, timer, leading, clock, memory, BusyInstances.UNKNOWN);
+        }
+    }
 
     RolloutNode(Dependencies given, TransitionWriter writer, Enrolment enrolment, RolloutMetrics metrics) {
         this.keyspace = given.keyspace();

@@ -1,5 +1,6 @@
 package dev.attune.simulator.fleet;
 
+import dev.attune.rollout.record.VerdictCause;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
@@ -271,6 +272,10 @@ final class Author {
     private void judge(SimRolloutNode node, RolloutRecord record) {
         int drawn = fleet.isHealed() || fleet.options().harmless() ? 0 : chance.below(10);
         if (drawn > 7) return;
+        // A protected write leaves the length of its stage to its guards.
+        if (fleet.options().climate() == FleetOptions.Climate.FREEZE
+                && record.kind() == RolloutKind.PROTECTED_WRITE
+                && fleet.time().now() < record.times().phaseMillis() * 1_000 + FreezeScenario.STAGE) return;
         long step = record.step();
         double score = 1;
         VerdictRecord.Judgement judgement = VerdictRecord.Judgement.PASSED;
@@ -285,9 +290,20 @@ final class Author {
         } else if (drawn == 5) {
             judgement = VerdictRecord.Judgement.FAILED;
         }
-        VerdictRecord verdict = new VerdictRecord(step, judgement, score, "p99");
+        VerdictCause cause = chooseCause(record, drawn);
+        if (cause != VerdictCause.OTHER)
+            judgement = cause == VerdictCause.DOUBT ? VerdictRecord.Judgement.FAILED : VerdictRecord.Judgement.UNDECIDED;
+        VerdictRecord verdict = new VerdictRecord(step, judgement, score, cause.encode("p99"));
         node.propose(
                 Operation.Put.of(RolloutKeys.verdict("prod", record.number()), RolloutRecordCodec.encode(verdict)),
                 result -> {});
+    }
+
+    /** @param drawn 0 for a verdict that lets the rollout go on */
+    private static VerdictCause chooseCause(RolloutRecord record, int drawn) {
+        if (record.kind() != RolloutKind.PROTECTED_WRITE) return VerdictCause.OTHER;
+        if (record.isWithdrawn()) return drawn < 4 ? VerdictCause.WELL : drawn == 4 ? VerdictCause.UNTESTED : VerdictCause.OTHER;
+        if (drawn == 2) return VerdictCause.IDLE;
+        return drawn >= 3 && drawn != 5 && !record.isSecondTest() ? VerdictCause.DOUBT : VerdictCause.OTHER;
     }
 }

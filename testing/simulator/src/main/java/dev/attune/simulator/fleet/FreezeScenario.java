@@ -24,10 +24,12 @@ final class FreezeScenario {
     /** The time at which the rollout is created. */
     static final long BEGIN = 6_000_000;
 
-    private static final long STAGE = 10_000_000;
+    static final long STAGE = 10_000_000;
+
     private static final long PAUSE = 10_000_000;
     private static final long NODE_PAUSE = 40_000_000;
     private static final long HEARTBEAT_TIMEOUT = 3_000_000;
+    private static final long MINUTE = 60_000_000;
     private static final long DELAY_MAX = 20_000_000;
 
     /** Who stands still and when, and how the rollout must end. */
@@ -41,12 +43,19 @@ final class FreezeScenario {
         BEFORE_AN_ATOMIC_RELEASE(Phase.ABORTED),
         FOR_TEN_SECONDS(Phase.COMMITTED),
         UNTIL_THE_FIRST_STAGE(Phase.COMMITTED),
-        A_NODE(Phase.COMMITTED);
+        A_NODE(Phase.COMMITTED),
+        FIRST_PROTECTED_CANARY_FOR_A_MINUTE(Phase.COMMITTED),
+        EACH_PROTECTED_CANARY_FOR_A_MINUTE(Phase.ROLLED_BACK),
+        EACH_PROTECTED_CANARY_FOR_GOOD(Phase.ROLLED_BACK);
 
         private final Phase outcome;
 
         Kind(Phase outcome) {
             this.outcome = outcome;
+        }
+
+        private boolean isProtected() {
+            return compareTo(FIRST_PROTECTED_CANARY_FOR_A_MINUTE) >= 0;
         }
     }
 
@@ -66,7 +75,7 @@ final class FreezeScenario {
     }
 
     void start(Author author) {
-        fleet.judge().onMove(this::moved);
+        fleet.judge().onMove(kind.isProtected() ? this::movedProtected : this::moved);
         fleet.time().after(BEGIN, () -> author.begin(chooseStrategy()));
         switch (kind) {
             case BEFORE_THE_RELEASE, BEFORE_AN_ATOMIC_RELEASE ->
@@ -82,6 +91,9 @@ final class FreezeScenario {
 
     private Strategy chooseStrategy() {
         if (kind == Kind.BEFORE_AN_ATOMIC_RELEASE) return new Strategy.Atomic(Quorum.ALL, Deadlines.DEFAULT);
+        Deadlines usual = Deadlines.DEFAULT;
+        if (kind.isProtected())
+            return Author.planProtectedWrite(STAGE / 1_000, usual.applyMillis(), 40_000, usual.undoMillis());
         boolean guarded = chance.below(2) == 0;
         return new Strategy.Progressive(
                 List.of(Stage.count(1, STAGE / 1_000, guarded), Stage.percent(50, STAGE / 1_000, guarded)),
@@ -98,6 +110,27 @@ final class FreezeScenario {
         if (!record.phase().isEnd()) return;
         checkOutcome(record);
         fleet.time().after(chance.between(0, 100_000), () -> instances.forEach(Instance::thaw));
+    }
+
+    /** The guards always say that the instances are well, so the rollout alone must keep a second instance safe. */
+    private void movedProtected(RolloutRecord record) {
+        if (record.phase().isEnd()) {
+            require(record.phase() == kind.outcome, "expected: " + kind.outcome, record);
+            require(record.isSecondTest(), "the first failure has decided", record);
+            fleet.time().after(chance.between(0, 100_000), () -> instances.forEach(Instance::thaw));
+        }
+        if (record.phase() != Phase.STAGE || record.isWithdrawn()) return;
+        Instance canary = chance.one(
+                instances.stream().filter(each -> hasRelease(each, record)).toList());
+        if (instances.stream().anyMatch(Instance::isFrozen))
+            throw new BrokenInvariant(Invariant.ONE_CANARY_DOWN, canary.ref() + " is tested beside a frozen instance");
+        require(victim == null || !victim.ref().equals(canary.ref()), "the same canary is tested again", record);
+        if (victim != null && kind == Kind.FIRST_PROTECTED_CANARY_FOR_A_MINUTE) return;
+        victim = canary;
+        fleet.time().after(chance.between(0, STAGE - 500_000), () -> {
+            canary.freeze();
+            if (kind != Kind.EACH_PROTECTED_CANARY_FOR_GOOD) fleet.time().after(MINUTE, canary::thaw);
+        });
     }
 
     private void freezeInStage(RolloutRecord record) {

@@ -1,5 +1,6 @@
 package dev.attune.simulator.fleet;
 
+import java.util.Set;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
@@ -163,7 +164,8 @@ final class Leading {
                 timers,
                 known.census.findAtSwitch(rollout),
                 known.census.listReplacing(rollout),
-                new ClusterRules(true, true, true, fleet.options().awaitsFleet()));
+                new ClusterRules(true, true, true, fleet.options().awaitsFleet()),
+ Set.of());
     }
 
     /**

@@ -251,7 +251,9 @@ final class RolloutChecker {
         boolean returns = former != null
                 && former.progress().dropped()
                 && target.progress().state() == InstanceState.OFFERED;
-        if (former != null && former.progress().state() == InstanceState.LOST && !returns)
+        // A protected write goes on without the canary that it has lost, once its value is withdrawn.
+        boolean isLeftBehind = former != null && !former.progress().dropped() && target.progress().dropped() && record.isWithdrawn();
+        if (former != null && former.progress().state() == InstanceState.LOST && !returns && !isLeftBehind)
             throw new BrokenInvariant(Invariant.TOTALS_ADD_UP, what + " was lost before");
     }
 

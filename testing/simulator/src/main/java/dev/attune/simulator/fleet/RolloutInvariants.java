@@ -1,5 +1,6 @@
 package dev.attune.simulator.fleet;
 
+import dev.attune.rollout.record.StepCause;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.Quorum;
@@ -100,7 +101,7 @@ final class RolloutInvariants {
     private void requireCohort(RolloutRecord record, SimPointer pointer) {
         if (!(record.plan().strategy() instanceof Strategy.Progressive plan)) return;
         Map<InstanceRef, Target> targets = targets(record);
-        int limit = plan.limit(record.at().stage(), targets.size());
+        int limit = record.isWithdrawn() ? 0 : plan.limit(record.at().stage(), targets.size());
         if (pointer.cohort().size() > limit || !targets.keySet().containsAll(pointer.cohort()))
             broken(Invariant.BLAST_RADIUS, "the cohort " + pointer.cohort() + " (expected: <= " + limit + " targets)");
     }
@@ -118,7 +119,7 @@ final class RolloutInvariants {
         if (former.phase() == Phase.CAN_COMMIT && next.phase() == Phase.DO_COMMIT) requireNoRejection(next, counts);
         if (former.phase() == Phase.STAGE && next.paused() && next.reason().startsWith("no verdict"))
             reach.mark(RolloutMarker.PAUSED_WITHOUT_VERDICT);
-        if (next.kind() == RolloutKind.PROTECTED_WRITE) judgeProtected(next);
+        if (next.kind() == RolloutKind.PROTECTED_WRITE) judgeProtected(former, next);
         if (next.phase() == Phase.ROLLING_BACK) undone(former, next);
         if (next.phase() == Phase.ABORTING)
             reach.mark(
@@ -135,10 +136,18 @@ final class RolloutInvariants {
             broken(Invariant.QUORUM_KEPT, "rollout " + next.number() + " switches after the vote " + counts);
     }
 
-    private void judgeProtected(RolloutRecord write) {
+    private void judgeProtected(RolloutRecord former, RolloutRecord write) {
         if (write.paused())
             broken(Invariant.WRITES_NEVER_PAUSE, "rollout " + write.number() + " pauses: " + write.reason());
+        boolean isAdvanced = write.reason().startsWith("advanced");
+        if (write.phase() == Phase.DO_COMMIT
+                && !isAdvanced
+                && (former.isWithdrawn() || (former.isSecondTest() && write.reason().contains("could not judge"))))
+            broken(Invariant.DOUBT_IS_SETTLED, "rollout " + write.number() + " switches after " + former.reason());
+        if (write.cause() == StepCause.CANARY_IDLE) reach.mark(RolloutMarker.IDLE_CANARY_WITHDRAWN);
+        if (write.cause() == StepCause.UNTESTED) reach.mark(RolloutMarker.ROLLED_BACK_UNTESTED);
         if (write.phase() != Phase.COMMITTED) return;
+        if (write.isSecondTest()) reach.mark(RolloutMarker.COMMITTED_AFTER_SECOND_TEST);
         reach.mark(RolloutMarker.COMMITTED_PROTECTED);
         if (write.reason().contains("no verdict")) reach.mark(RolloutMarker.PROCEEDED_WITHOUT_VERDICT);
     }

@@ -72,6 +72,10 @@ public enum Invariant {
     STUCK_DECIDES_NOTHING,
     /** The write of a protected environment paused, so it waits for a person (R10). */
     WRITES_NEVER_PAUSE,
+    /** A protected write gave its value to another instance while the canary that it had lost was still down. */
+    ONE_CANARY_DOWN,
+    /** A protected write was released after a failed test, without a verdict on a second one. */
+    DOUBT_IS_SETTLED,
     /** A target has no terminal state at the end, or a second one (R9). */
     TOTALS_ADD_UP,
     /** Instances do not have what is current, though nothing keeps them from it (R4). */

@@ -167,7 +167,8 @@ enum FleetMutant {
                                     around.timers(),
                                     around.atSwitch(),
                                     around.replacing(),
-                                    new ClusterRules(true, false, true, true)));
+                                    new ClusterRules(true, false, true, true),
+ around.busy()));
                 }
             },
             Invariant.INVALID_IS_REFUSED),

@@ -1,0 +1,190 @@
+package dev.attune.rollout.coordinate;
+
+import dev.attune.rollout.plan.RolloutKind;
+import dev.attune.rollout.plan.Stage;
+import dev.attune.rollout.plan.Strategy;
+import dev.attune.rollout.record.InstanceProgress;
+import dev.attune.rollout.record.InstanceRef;
+import dev.attune.rollout.record.InstanceState;
+import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.Rollout;
+import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.StepCause;
+import dev.attune.rollout.record.Target;
+import dev.attune.rollout.record.TargetCause;
+import dev.attune.rollout.record.TargetPlacement;
+import dev.attune.rollout.record.VerdictCause;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The tests of one protected write at one moment. A canary also gets worse through its host, a deployment or an outage, so only harm that comes
+ * back with the value is evidence.
+ *
+ * <pre>
+ * first test ─ doubtful failure ─▶ withdrawn ─ all are up and well ─▶ second test ─ failure ─▶ rolled back
+ *      │                              │                                    │
+ *      └─ passed ─▶ released          └─ not in time ─▶ rolled back        └─ passed ─▶ released
+ * </pre>
+ *
+ * The second test is a second stage, which the plan gains at the first failure. While the value is withdrawn, that stage has no cohort. A canary
+ * without work is withdrawn too, and its test begins again. The guards decide whether instances are well, and this class whether they are up.
+ */
+final class CanaryTests {
+    private final Rollout rollout;
+    private final RolloutRecord record;
+    private final Strategy.Progressive plan;
+    private final CoordinatorInput input;
+
+    private CanaryTests(Rollout rollout, Strategy.Progressive plan, CoordinatorInput input) {
+        this.rollout = rollout;
+        this.record = rollout.record();
+        this.plan = plan;
+        this.input = input;
+    }
+
+    /** Returns empty unless the rollout is in a stage of a protected write. */
+    static Optional<CanaryTests> of(Rollout rollout, CoordinatorInput input) {
+        RolloutRecord record = rollout.record();
+        return record.kind() == RolloutKind.PROTECTED_WRITE
+                        && record.phase() == Phase.STAGE
+                        && record.plan().strategy() instanceof Strategy.Progressive plan
+                ? Optional.of(new CanaryTests(rollout, plan, input))
+                : Optional.empty();
+    }
+
+    /** Returns the transition that ends a test, if it has failed or its canary has no work. Empty leaves the stage to the rules of all rollouts. */
+    Optional<Transition> endTest() {
+        // Only a rollback restarts an instance with the previous value, and a refusal is no doubt.
+        if (rollout.hasRestarts() || findTarget(CanaryTests::hasRefused).isPresent())
+            return Optional.empty();
+        Optional<String> failure = findVerdict(VerdictCause.DOUBT).or(this::findLoss);
+        if (failure.isEmpty())
+            return findVerdict(VerdictCause.UNTESTED)
+                    .map(this::giveUp)
+                    .or(() -> findVerdict(VerdictCause.IDLE)
+                            .map(why -> withdraw(rollout, StepCause.CANARY_IDLE.encode() + why)));
+        if (record.isSecondTest())
+            return Optional.of(Moves.back(
+                    rollout,
+                    findVerdict(VerdictCause.DOUBT).isPresent() ? StopCause.GUARD : StopCause.FAILURE,
+                    "in its second test too, " + VerdictCause.DOUBT.encode(failure.get()),
+                    input.nowMillis()));
+        Stage stage = plan.stages().get(0);
+        RolloutRecord twice = record.withPlan(record.plan().withStrategy(plan.startingWith(stage)));
+        return Optional.of(withdraw(
+                new Rollout(twice, rollout.recordRevision(), rollout.targets()),
+                StepCause.TEST_FAILED.encode() + failure.get()));
+    }
+
+    private static boolean hasRefused(InstanceProgress progress) {
+        return progress.state() == InstanceState.REJECTED || progress.state() == InstanceState.FAILED;
+    }
+
+    private Optional<String> findTarget(Predicate<InstanceProgress> condition) {
+        return rollout.targets().entrySet().stream()
+                .filter(each -> condition.test(each.getValue().progress()))
+                .map(each -> each.getKey() + ": " + each.getValue().progress().reason())
+                .findFirst();
+    }
+
+    /** Returns the detail of the present verdict if it has this cause. */
+    private Optional<String> findVerdict(VerdictCause cause) {
+        return Optional.ofNullable(input.verdict())
+                .filter(each -> each.step() == record.step() && Double.isFinite(each.score()))
+                .filter(each -> each.cause() == cause)
+                .map(each -> cause.readDetail(each.reason()));
+    }
+
+    /** A process that gives up because of a value looks like a job that has finished, but jobs also finish without the value. */
+    private Optional<String> findLoss() {
+        boolean othersStop = findTarget(each -> each.placement().otherStops() > 0).isPresent();
+        return findTarget(each -> each.dropped()
+                        ? !othersStop && hasGivenUp(each, record.step())
+                        : each.state() == InstanceState.LOST)
+                .map(why -> "on the canary " + why);
+    }
+
+    private static boolean hasGivenUp(InstanceProgress progress, long step) {
+        return progress.cause() == TargetCause.ENDED_ITSELF && progress.placement().canaryStops() > 0 && progress.step() == step;
+    }
+
+    /** Gives the canaries the previous value, and places them behind all other targets. */
+    private Transition withdraw(Rollout planned, String why) {
+        int stage = ((Strategy.Progressive) planned.record().plan().strategy()).stages().size() - 1;
+        Transition.Move move = Moves.assignCohort(planned, stage, StageCohort.EMPTY, why, input.nowMillis());
+        List<InstanceChange> changes = new ArrayList<>();
+        rollout.targets().forEach((instance, target) -> {
+            InstanceProgress progress = target.progress();
+            if (rollout.isCanary(instance) || (progress.state() == InstanceState.LOST && !progress.dropped()))
+                changes.add(new InstanceChange(instance, retire(progress, move.next().step()), target.revision()));
+        });
+        return move.with(changes);
+    }
+
+    private InstanceProgress retire(InstanceProgress canary, long step) {
+        TargetPlacement tested = canary.placement().withPlace(TargetPlacement.TESTED);
+        if (canary.state() != InstanceState.LOST)
+            return canary.advance(InstanceState.OFFERED, "", step, input.nowMillis()).withPlacement(tested);
+        String why = "it was lost with the release: " + canary.reason();
+        return new InstanceProgress(InstanceState.LOST, why, step, input.nowMillis(), false, true, tested);
+    }
+
+    /** Returns the next transition of a write whose value is withdrawn. */
+    Optional<Transition> resume() {
+        CanaryReplacement canaries = new CanaryReplacement(rollout, plan, input);
+        Optional<Transition> enrolment = canaries.enrolNewcomers();
+        if (enrolment.isPresent()) return enrolment;
+        Optional<InstanceRef> missing = findMissing();
+        int stage = record.at().stage();
+        // The guards give up first, unless they are missing.
+        boolean isOverdue = input.elapsedMillis() >= 2 * (plan.stages().get(stage).minimumMillis() + plan.verdictMillis());
+        Optional<String> obstacle = findVerdict(VerdictCause.UNTESTED)
+                .or(() -> Optional.of("its guards gave no verdict in time").filter(any -> isOverdue));
+        if (obstacle.isPresent())
+            return Optional.of(giveUp(record.reason() + "; then "
+                    + missing.map(each -> each + " did not come back, and ").orElse("") + obstacle.get()));
+        if (missing.isPresent() || findVerdict(VerdictCause.WELL).isEmpty()) return Optional.empty();
+        return canaries.dropAbsent()
+                .or(() -> canaries.chooseCanaries(stage))
+                .or(() -> Optional.of(Moves.enterStage(rollout, stage, "", input.nowMillis())));
+    }
+
+    /** Returns the rollback of a write against which there is a doubt, but no evidence. Pipelines must not repeat it: its value may hang instances. */
+    private Transition giveUp(String why) {
+        return Moves.back(rollout, StopCause.GUARD, StepCause.UNTESTED.encode() + why, input.nowMillis());
+    }
+
+    /** Returns an instance that has died or is stuck, unless enough new ones have joined its application. */
+    private Optional<InstanceRef> findMissing() {
+        Map<String, Integer> shortfall = new TreeMap<>();
+        List<InstanceRef> missing = new ArrayList<>();
+        for (Map.Entry<InstanceRef, Target> each : rollout.targets().entrySet()) {
+            InstanceProgress progress = each.getValue().progress();
+            String application = each.getKey().application();
+            boolean hasGivenUp = hasGivenUp(progress, record.step() - 1);
+            if (progress.dropped()
+                    ? hasGivenUp || progress.step() == record.step()
+                    : input.absentMillis().containsKey(each.getKey())) {
+                shortfall.merge(application, 1, Integer::sum);
+                if (hasGivenUp || !progress.cause().isOrderlyStop()) missing.add(each.getKey());
+            } else if (!progress.dropped() && isSuccessor(progress.placement()))
+                shortfall.merge(application, -1, Integer::sum);
+        }
+        return missing.stream()
+                .filter(each -> shortfall.getOrDefault(each.application(), 0) > 0)
+                .findFirst();
+    }
+
+    /** An instance that has stopped and returned replaces only itself. */
+    private static boolean isSuccessor(TargetPlacement placement) {
+        return !placement.isOriginal()
+                && placement.place() != TargetPlacement.TESTED
+                && placement.place() != TargetPlacement.LAST
+                && placement.canaryStops() + placement.otherStops() == 0;
+    }
+}

@@ -1,0 +1,148 @@
+package dev.attune.rollout.coordinate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.rollout.Samples;
+import dev.attune.rollout.plan.Stage;
+import dev.attune.rollout.plan.Strategy;
+import dev.attune.rollout.record.InstanceState;
+import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.StepCause;
+import dev.attune.rollout.record.VerdictCause;
+import dev.attune.rollout.record.VerdictRecord;
+import dev.attune.rollout.record.VerdictRecord.Judgement;
+import dev.attune.rollout.rules.Departure;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class CanaryTestsTest {
+    private static final long OVERDUE_MILLIS = 1_100;
+
+    private final Scene scene = new Scene(
+            Samples.plan(new Strategy.Progressive(
+                    List.of(Stage.count(1, 100, true)),
+                    Strategy.Tolerance.NONE,
+                    300,
+                    1_000,
+                    Strategy.Progressive.Undecided.PROCEED,
+                    400)),
+            4);
+
+    @Test
+    void canary_isAnInstanceThatHasWork() {
+        for (int busy = 0; busy < 4; busy++) {
+            Scene other = new Scene(scene.record().plan(), 4);
+            other.busy = Set.of(Samples.instance(busy));
+
+            assertThat(other.run().canaries()).containsExactly(busy);
+        }
+    }
+
+    @Test
+    void doubt_withdrawsTheValue_untilAnotherInstanceCanBeTested() {
+        int first = applyCanary();
+
+        say(VerdictCause.DOUBT);
+        assertThat(scene.pointers).allMatch(each -> each.cohort().isEmpty());
+        assertThat(scene.elapsed(OVERDUE_MILLIS).record().isWithdrawn()).isTrue();
+
+        say(VerdictCause.WELL);
+        assertThat(applyCanary()).isNotEqualTo(first);
+        assertThat(scene.judged(Judgement.PASSED).all(InstanceState.APPLIED).record().phase())
+                .isEqualTo(Phase.COMMITTED);
+    }
+
+    @Test
+    void secondFailure_stopsTheWrite() {
+        beginSecondTest();
+
+        say(VerdictCause.DOUBT);
+
+        assertThat(scene.record().phase()).isEqualTo(Phase.ROLLING_BACK);
+        assertThat(scene.cause).isEqualTo(StopCause.GUARD);
+    }
+
+    @Test
+    void secondTestWithoutAVerdict_releasesNothing() {
+        beginSecondTest();
+
+        assertThat(scene.elapsed(OVERDUE_MILLIS).record().cause()).isEqualTo(StepCause.UNTESTED);
+    }
+
+    @Test
+    void onlyInstanceWithWork_isTestedAgain() {
+        scene.busy = Set.of(Samples.instance(2));
+        beginSecondTest();
+
+        assertThat(scene.canaries()).containsExactly(2);
+    }
+
+    @Test
+    void idleCanary_isReplaced_andCostsNoTest() {
+        int first = applyCanary();
+
+        say(VerdictCause.IDLE);
+        say(VerdictCause.WELL);
+
+        assertThat(applyCanary()).isNotEqualTo(first);
+        assertThat(scene.rollout().allowsSecondTest()).isTrue();
+    }
+
+    @Test
+    void deadCanary_holdsTheSecondTest_untilItIsBack() {
+        int first = applyCanary();
+        scene.absent(first, 50);
+
+        say(VerdictCause.WELL);
+        assertThat(scene.canaries()).isEmpty();
+
+        assertThat(scene.returned(first).canaries()).hasSize(1).doesNotContain(first);
+    }
+
+    @Test
+    void canaryThatHasEndedItself_holdsTheSecondTest_untilItIsReplaced() {
+        scene.depart(Samples.instance(applyCanary()), Departure.ENDED_ITSELF);
+
+        say(VerdictCause.WELL);
+        assertThat(scene.canaries()).isEmpty();
+
+        assertThat(scene.connect(9).canaries()).hasSize(1);
+    }
+
+    @Test
+    void canaryThatStaysDead_leavesTheWriteUntested_andStopped() {
+        int first = applyCanary();
+        scene.absent(first, 50).elapsed(2 * OVERDUE_MILLIS);
+
+        assertThat(scene.record().cause()).isEqualTo(StepCause.UNTESTED);
+        assertThat(scene.record().reason()).contains(Samples.instance(first) + " did not come back");
+        assertThat(scene.cause).matches(StopCause::blocksRetry);
+    }
+
+    @Test
+    void canaryThatCannotApplyTheValue_needsNoSecondTest() {
+        scene.answer(scene.run().canaries().get(0), InstanceState.FAILED);
+
+        assertThat(scene.record().phase()).isEqualTo(Phase.ROLLING_BACK);
+    }
+
+    private void beginSecondTest() {
+        applyCanary();
+        say(VerdictCause.DOUBT);
+        say(VerdictCause.WELL);
+        applyCanary();
+    }
+
+    private int applyCanary() {
+        assertThat(scene.run().canaries()).hasSize(1);
+        int canary = scene.canaries().get(0);
+        scene.answer(canary, InstanceState.APPLIED);
+        return canary;
+    }
+
+    private void say(VerdictCause cause) {
+        Judgement judgement = cause == VerdictCause.DOUBT ? Judgement.FAILED : Judgement.UNDECIDED;
+        scene.verdict(new VerdictRecord(scene.record().step(), judgement, 0, cause.encode("")));
+    }
+}

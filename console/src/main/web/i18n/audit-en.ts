@@ -1,6 +1,7 @@
 const ACTIONS: Record<string, string> = {
   "change.comment": "Comment on change request",
   "file.emergency": "Emergency release",
+  "file.intended": "Intended effect",
   "file.publish": "Release file",
   "file.refused": "Release refused",
   "gray.promote": "Release canary to all",

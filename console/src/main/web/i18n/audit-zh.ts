@@ -36,6 +36,7 @@ const VERBS: Record<string, string> = {
   settings: "修改设置",
   approve: "批准",
   emergency: "紧急发布",
+  intended: "声明效果符合预期",
   comment: "评论",
   create: "创建",
   edit: "编辑",

@@ -557,6 +557,11 @@ export const en = {
   skipVote: "Do not ask the instances first",
   pipelineOverwrites: (file: string, source: string) =>
     `The next "attune apply" from ${source} overwrites this edit of ${file}. To keep it, commit it there too, or make an emergency release.`,
+  intended: "Intended",
+  intendedEffect: "The effect is intended, as with a maintenance page",
+  intendedHelp:
+    "The instances vote, but there is no canary. 503 and 4xx responses, redirects, slowness and unreadiness cause no undo and no alarm. Other failures still do.",
+  repeatIfIntended: "If the effect is intended, run:",
   emergencyHelp:
     "Releases now, past approvals, freezes and rollout stages. Pipelines do not undo it. The note is the reason, which is audited and announced.",
   rollBackToBefore: "Roll back to before this",

@@ -27,6 +27,8 @@ export interface Plan {
   due?: string;
   /** The requested reviewers, separated with commas. */
   reviewers: string;
+  /** Whether the effect is intended, as with a maintenance page. */
+  intended?: true;
 }
 
 export const DEFAULT_PLAN: Plan = {
@@ -51,10 +53,12 @@ export function toPlan({
   releaseAt,
   due = releaseAt,
   reviewers = [],
+  intended,
 }: ChangeDetails): Plan {
   return {
     ...DEFAULT_PLAN,
     reviewers: reviewers.join(", "),
+    intended: intended || undefined,
     ...(planned && { strategy: "planned", planned, taken: (planned.taken as Plan["taken"] | undefined) ?? "refuse" }),
     due: due && Date.parse(due) > Date.now() ? formatLocalTime(due) : undefined,
   };

@@ -25,6 +25,7 @@ import { t } from "../i18n/words";
 import { discardDraft, findDraft, openDrafts, useDrafts, type Draft } from "../components/drafts";
 import { ProblemNotices } from "../components/problems";
 import { checkDraft } from "./editing";
+import { IntendedField } from "./intended";
 import { MissedVersions } from "./missed-versions";
 import { DEFAULT_PLAN, PlanFields, toPlan, type Plan } from "./plan";
 import { ReviewerFields } from "./reviewers";
@@ -203,6 +204,9 @@ export function ReleaseDialog({
         shown.map(({ file, base }) => base.release > 0 && <OverwriteNotice key={at.file(file)} file={file} />)}
       <EmergencyField files={files} checked={emergency} onChange={setEmergency} />
       {!emergency && <PlanFields files={files} plan={plan} onChange={setPlan} policy={policy} />}
+      {!emergency && (
+        <IntendedField env={env} checked={!!plan.intended} onChange={(on) => setPlan({ ...plan, intended: on || undefined })} />
+      )}
       {approvals > 0 && (
         <ReviewerFields env={env} value={plan.reviewers} onChange={(reviewers) => setPlan({ ...plan, reviewers })} />
       )}

@@ -34,7 +34,7 @@ export async function startRollout(env: string, files: FileEdit[], message: stri
   try {
     return at.rollout(
       env,
-      (await mutate<Rollout>("POST", path, { body: { ...toRolloutRequest(plan), message, files } })).number,
+      (await mutate<Rollout>("POST", path, { query: { intended: plan.intended }, body: { ...toRolloutRequest(plan), message, files } })).number,
     );
   } catch (failure) {
     if (toProblem(failure).code !== "OUTCOME_UNKNOWN") throw failure;
@@ -67,7 +67,7 @@ export async function submitChange(
   const releaseAt = requireDueTime(plan);
   const rollout = isDefault(plan) ? undefined : toRolloutRequest(plan);
   const reviewers = plan.reviewers ? splitList(plan.reviewers) : undefined;
-  const body = { message: message || earlier?.message, reviewers, rollout, releaseAt, edits: [...edits, ...deletions] };
+  const body = { message: message || earlier?.message, reviewers, rollout, releaseAt, intended: plan.intended, edits: [...edits, ...deletions] };
   const { id } = await (earlier?.state === "DRAFT"
     ? call<Change>("PUT", `${changes}/${earlier.id}`, { body })
     : call<Change>("POST", changes, { query: { revises }, body }));
@@ -124,7 +124,7 @@ export async function submitDrafts(
   if (startsNow && !revises && !emergency && drafts.length === 1) {
     const { file, base, content } = drafts[0]!;
     await write("PUT", filePath(file), {
-      query: { cluster: file.cluster, message },
+      query: { cluster: file.cluster, message, intended: plan.intended },
       body: encodeContent(content),
       ifMatch: base.release,
       createOnly: base.release === 0,

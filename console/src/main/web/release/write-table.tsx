@@ -134,6 +134,7 @@ function WriteDetails({ write, mixed }: { write: Write; mixed?: boolean }) {
   return (
     <>
       {write.emergency && <Pill tone="warning" label={t.emergencyRelease} />}{" "}
+      {write.intended && <Pill tone="warning" label={t.intended} />}{" "}
       {byServer ? localize(message) : message.split("\n", 1)[0]}
       {files.map((file) => (
         <FileEdit environment={environment} edit={file} mixed={mixed} />

@@ -158,7 +158,7 @@ function PlanCard({ env, change, open }: { env: string; change: ChangeDetails; o
   const { id, releaseAt, scheduledRollout: rollout = change.rollout } = change;
   const path = open && rollout?.guards ? api`envs/${env}/changes/${id}/guards` : undefined;
   const problem = useLive<GuardReadiness>(path, {}, 30).value?.problem;
-  if (!rollout && !releaseAt) return null;
+  if (!rollout && !releaseAt && !change.intended) return null;
   return (
     <Card
       padded
@@ -166,6 +166,11 @@ function PlanCard({ env, change, open }: { env: string; change: ChangeDetails; o
       extra={releaseAt && !change.due && <Pill tone="active" label={fully(new Date(releaseAt))} />}
     >
       <PlanSummary rollout={rollout ?? {}} />
+      {change.intended && (
+        <Notice tone="warning">
+          <strong>{t.intendedEffect}</strong> {t.intendedHelp}
+        </Notice>
+      )}
       {problem && (
         <Notice tone="warning">
           <strong>{t.guardsNotReady}</strong> {localize(problem)}

@@ -80,6 +80,7 @@ function PromotionDialog({ env, selection, planned, drafts, warning, warnings }:
       ...reviewed,
       rollout: isDefault(plan) ? undefined : toRolloutRequest(plan),
       releaseAt: requireDueTime(plan),
+      intended: plan.intended,
       reviewers: plan.reviewers ? splitList(plan.reviewers) : undefined,
     };
     let delivery: string | undefined;

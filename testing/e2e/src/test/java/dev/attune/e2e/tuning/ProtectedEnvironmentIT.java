@@ -3,6 +3,7 @@ package dev.attune.e2e.tuning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.attune.api.rollouts.IntentAdvice;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.BoundRecord;
 import dev.attune.client.config.Config;
@@ -74,14 +75,16 @@ final class ProtectedEnvironmentIT {
     void harmfulWrite_staysOnOneInstance_andGetsInWhenItsWriterInsists() {
         String file = awaitBusy("redirecting");
 
-        assertThat(attune.refused("", "set", file, "status", "302"))
-                .contains(STAGE, "was rolled back", "stopped on the canary redirecting/", "--strategy checked");
+        String output = attune.refused("", "set", file, "status", "302");
+        assertThat(output).contains(STAGE, "was rolled back", "stopped on the canary redirecting/");
         assertThat(harmed).filteredOn(each -> each.startsWith("redirecting/")).hasSize(1);
         assertThat(ok("get " + file)).contains("status=200");
 
-        assertThat(ok("set " + file + " status 302 --strategy checked")).doesNotContain("canary");
-        assertThat(attune.refused("", "history", "prod/redirecting", "--wait")).contains("worse: ");
-        assertThat(ok("cluster doctor")).contains("this may be intended");
+        String advice = IntentAdvice.findCommand(output.strip()).orElseThrow();
+        assertThat(ok(advice.substring("attune ".length()))).doesNotContain(STAGE);
+        assertThat(attune.run("", "history", "prod/redirecting", "--wait").text())
+                .contains("intended")
+                .doesNotContain("worse: ");
         assertThat(ok("get " + file)).contains("status=302");
     }
 
@@ -92,7 +95,7 @@ final class ProtectedEnvironmentIT {
         ProcessResult harmful = attune.run("", "set", file, "status", "500");
 
         assertThat(harmless.get().code()).as(harmless.get().text()).isZero();
-        assertThat(harmful.text()).contains("stopped on the canary");
+        assertThat(harmful.text()).contains("stopped on the canary").doesNotContain("--intended");
         assertThat(ok("get " + file)).contains("banner=hello", "status=200");
         assertThat(harmed).filteredOn(each -> each.startsWith("shared/")).hasSize(1);
     }

@@ -84,6 +84,7 @@ final class AuditedRoutesTest {
             Map.entry("submitRollbackToTime", "change.submit"),
             Map.entry("undoWrite", "change.rollback"),
             Map.entry("submitUndo", "change.submit"),
+Map.entry("repeatWrite", "change.submit"),
             Map.entry("allowNotificationDestinations", "notify.allow"),
             Map.entry("disallowNotificationDestination", "notify.disallow"),
             Map.entry("putNotificationChannel", "notify.set"),
@@ -296,6 +297,11 @@ final class AuditedRoutesTest {
         String back =
                 as.json("POST", CHANGES + "/" + one + "/rollback", "").get("id").asText();
         as.done("POST", undo + "?change=" + back, "");
+        String file = "/api/v1/envs/repeated/apps/orders/files/a.yaml";
+        as.done("PUT", file, "a: 1");
+        long write = as.json("PUT", file, "a: 2").get("revision").asLong();
+        as.done("PUT", file, "a: 1");
+        as.done("POST", "/api/v1/envs/repeated/repeat?intended=true&write=" + write, "");
         String two = change(as, "y.yaml");
         as.done("POST", CHANGES + "/" + two + "/submit", "");
         as.done("POST", CHANGES + "/" + two + "/reject", "");

@@ -233,6 +233,8 @@ export interface components {
             callerIsCoauthor?: boolean;
             /** @description Present if the change is open, and sets a canary rule that exists. */
             canaryDiff?: components["schemas"]["ChangeDetailsCanaryDiff"];
+            /** @description True if the author has said that the effect is intended; otherwise absent. */
+            intended?: boolean;
             id: string;
             state: string;
             author: string;
@@ -310,6 +312,8 @@ export interface components {
             releaseAt?: string;
             /** @description The users whose review is requested. Others may approve too. */
             reviewers?: string[];
+            /** @description True if the effect is intended, as with a maintenance page. Approvals cover it. */
+            intended?: boolean;
         };
         ChangeRequestCanary: {
             name?: string;
@@ -1251,6 +1255,8 @@ export interface components {
             figures: string;
             /** @description dies, unready, fails, rejects, abandoned, redirects, silent, slows or new-error */
             kind: string;
+            /** @description The work that is harmed, and that the chart counts: messages, calls, queries, runs or operations; absent for HTTP requests. */
+            work?: string;
             /** @description Such as why the write was not undone automatically. */
             remark?: string;
             /** @description The writes that took effect before the harm began, oldest first. */
@@ -1265,7 +1271,7 @@ export interface components {
             succeeded: number;
             /**
              * Format: int64
-             * @description 5xx responses.
+             * @description 5xx responses, or other work that failed.
              */
             failed: number;
             /**
@@ -1298,6 +1304,8 @@ export interface components {
             /** @description Whether the undo route accepts it, which it does not for a canary rule or a restart. */
             undoable: boolean;
             undoneBy?: string;
+            /** @description The command that confirms it, if it was undone for harm that may be intended. */
+            repeat?: string;
         };
         HistoryPage: {
             writes: components["schemas"]["HistoryPageWrite"][];
@@ -1360,6 +1368,8 @@ export interface components {
             /** Format: int64 */
             rollout?: number;
             emergency?: boolean;
+            /** @description True if its author has said that the effect is intended; otherwise absent. */
+            intended?: boolean;
             /**
              * Format: int32
              * @description The number of tuning steps, if there are several.
@@ -2249,6 +2259,8 @@ export interface components {
             releaseAt?: string;
             /** @description The users whose review is requested. */
             reviewers?: string[];
+            /** @description True if the effect is intended, as with a maintenance page. */
+            intended?: boolean;
         };
         PromoteResponse: {
             /** @description unchanged, planned, draft, pending-approval, approved, rollout-started or released. */
@@ -2683,6 +2695,8 @@ export interface components {
             label?: string;
             /** @description The request metric for the default guards, as METRIC,STATUS_LABEL[,ROUTE_LABEL]. */
             requests?: string;
+            /** @description The timer of the application's own work, as METRIC,LABEL=FAILURE[,OPERATION_LABEL]. */
+            work?: string;
         };
         SignalSettingsResponse: {
             keep: string[];
@@ -2691,6 +2705,7 @@ export interface components {
             };
             label: string;
             requests?: string;
+            work?: string;
         };
         SourceChange: {
             id: string;
@@ -2718,6 +2733,7 @@ export interface components {
             changes: string[];
             emergencies?: string[];
             commit?: components["schemas"]["AppliedCommit"];
+            stoppedByCanary?: boolean;
         };
         SourceStatusRequest: {
             /** @description ok, unreadable, invalid or refused */

@@ -541,7 +541,8 @@ export const zh: Words = {
     `下次从 ${source} 执行 attune apply 会覆盖对 ${file} 的这次修改。要保留修改，请同时提交到该来源，或使用紧急发布。`,
   intended: "符合预期",
   intendedEffect: "该效果符合预期（例如维护页面）",
-  intendedHelp: "实例仍会投票，但不经过灰度实例。503 和 4xx 响应、重定向、变慢及未就绪不会触发撤销或告警，其他故障仍会触发。",
+  intendedHelp:
+    "实例仍会投票，但不经过灰度实例。503 和 4xx 响应、重定向、变慢及未就绪不会触发撤销或告警，其他故障仍会触发。",
   repeatIfIntended: "若该效果符合预期，请运行：",
   emergencyHelp: "立即发布，跳过审批、封网和分批发布，且不会被流水线覆盖。发布说明即为原因，会记入审计日志并发送通知。",
   rollBackToBefore: "回滚到此变更之前",

@@ -205,7 +205,11 @@ export function ReleaseDialog({
       <EmergencyField files={files} checked={emergency} onChange={setEmergency} />
       {!emergency && <PlanFields files={files} plan={plan} onChange={setPlan} policy={policy} />}
       {!emergency && (
-        <IntendedField env={env} checked={!!plan.intended} onChange={(on) => setPlan({ ...plan, intended: on || undefined })} />
+        <IntendedField
+          env={env}
+          checked={!!plan.intended}
+          onChange={(on) => setPlan({ ...plan, intended: on || undefined })}
+        />
       )}
       {approvals > 0 && (
         <ReviewerFields env={env} value={plan.reviewers} onChange={(reviewers) => setPlan({ ...plan, reviewers })} />

@@ -34,7 +34,12 @@ export async function startRollout(env: string, files: FileEdit[], message: stri
   try {
     return at.rollout(
       env,
-      (await mutate<Rollout>("POST", path, { query: { intended: plan.intended }, body: { ...toRolloutRequest(plan), message, files } })).number,
+      (
+        await mutate<Rollout>("POST", path, {
+          query: { intended: plan.intended },
+          body: { ...toRolloutRequest(plan), message, files },
+        })
+      ).number,
     );
   } catch (failure) {
     if (toProblem(failure).code !== "OUTCOME_UNKNOWN") throw failure;
@@ -67,7 +72,14 @@ export async function submitChange(
   const releaseAt = requireDueTime(plan);
   const rollout = isDefault(plan) ? undefined : toRolloutRequest(plan);
   const reviewers = plan.reviewers ? splitList(plan.reviewers) : undefined;
-  const body = { message: message || earlier?.message, reviewers, rollout, releaseAt, intended: plan.intended, edits: [...edits, ...deletions] };
+  const body = {
+    message: message || earlier?.message,
+    reviewers,
+    rollout,
+    releaseAt,
+    intended: plan.intended,
+    edits: [...edits, ...deletions],
+  };
   const { id } = await (earlier?.state === "DRAFT"
     ? call<Change>("PUT", `${changes}/${earlier.id}`, { body })
     : call<Change>("POST", changes, { query: { revises }, body }));

@@ -49,7 +49,14 @@ export function HarmCard({ env, finding }: { env: string; finding: HarmListEntry
         {localize(figures)}
         {remark && <small class="block">{localize(remark)}</small>}
         {state === "not-recovered" && <small class="block">{t.notRecoveredHelp}</small>}
-        {writes.map(({ repeat }) => repeat && (<small class="block">{t.repeatIfIntended} <code>{repeat}</code></small>))}
+        {writes.map(
+          ({ repeat }) =>
+            repeat && (
+              <small class="block">
+                {t.repeatIfIntended} <code>{repeat}</code>
+              </small>
+            ),
+        )}
       </p>
       {chart && <Chart {...chart} />}
       <Table

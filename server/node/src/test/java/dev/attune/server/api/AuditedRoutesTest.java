@@ -84,7 +84,7 @@ final class AuditedRoutesTest {
             Map.entry("submitRollbackToTime", "change.submit"),
             Map.entry("undoWrite", "change.rollback"),
             Map.entry("submitUndo", "change.submit"),
-Map.entry("repeatWrite", "change.submit"),
+            Map.entry("repeatWrite", "change.submit"),
             Map.entry("allowNotificationDestinations", "notify.allow"),
             Map.entry("disallowNotificationDestination", "notify.disallow"),
             Map.entry("putNotificationChannel", "notify.set"),

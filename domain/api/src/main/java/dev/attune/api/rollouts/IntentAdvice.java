@@ -3,17 +3,23 @@ package dev.attune.api.rollouts;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The sentence that tells a reader how to confirm a write that Attune has stopped. */
+/** The sentence that tells a reader how to confirm or test again a write that Attune has stopped. */
 public final class IntentAdvice {
     private static final String LEAD = "If the effect is intended, run: ";
-    private static final Pattern AT_END =
-            Pattern.compile("\\. " + LEAD + "(attune repeat \\S+ --\\w+ \\d+ --intended)$");
+    private static final String RETEST_LEAD = "To test it again, run: ";
+    private static final Pattern AT_END = Pattern.compile(
+            "\\. (?:" + LEAD + "|" + RETEST_LEAD + ")(attune repeat \\S+ --\\w+ \\d+(?: --intended)?)$");
 
     private IntentAdvice() {}
 
     /** Returns the command for a write that was rolled back in its stage. */
     public static String repeatRollout(String environment, long rollout) {
-        return "attune repeat " + environment + " --rollout " + rollout + " --intended";
+        return retestRollout(environment, rollout) + " --intended";
+    }
+
+    /** Returns the command for a write that could not be tested. */
+    public static String retestRollout(String environment, long rollout) {
+        return "attune repeat " + environment + " --rollout " + rollout;
     }
 
     /** Returns the command for a write that was undone. */
@@ -23,7 +29,7 @@ public final class IntentAdvice {
 
     /** Returns the sentence. It has no period, which would be copied with the command. */
     public static String describe(String command) {
-        return LEAD + command;
+        return (command.endsWith("--intended") ? LEAD : RETEST_LEAD) + command;
     }
 
     /** Returns a reason that ends with the sentence. */

@@ -1,12 +1,12 @@
 package dev.attune.autopilot.verdicts;
 
-import java.util.Set;
 import dev.attune.api.rollouts.IntentAdvice;
 import dev.attune.config.record.Excerpts;
 import dev.attune.health.canary.CanaryEffect;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.rollout.record.RolloutRecord;
+import java.util.Set;
 
 /** Tells the writer of a stopped write how to confirm or repeat it. */
 final class StageAdvice {
@@ -26,7 +26,8 @@ final class StageAdvice {
 
     /** Returns the reason of a write that could not be tested, with the command that tests it again. */
     static String addRepetition(String reason, RolloutRecord record) {
-        return Excerpts.truncate(reason, REASON_LENGTH_MAX / 2) + ". That may have another cause. To test it again, run: attune repeat "
-                + record.environment() + " --rollout " + record.number();
+        return IntentAdvice.append(
+                Excerpts.truncate(reason, REASON_LENGTH_MAX / 2) + ". That may have another cause",
+                IntentAdvice.retestRollout(record.environment(), record.number()));
     }
 }

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param after the release with the edit; 0 for a deletion
  * @param origin who or what stopped it and why, as part of a sentence
  * @param stopper null unless a rollout was stopped; see {@link #findStopper}
- * @param advice the command that confirms the write; null if its harm cannot be intended
+ * @param advice the command that repeats the write; null if none is advised
  */
 public record StoppedWrite(
         Coordinate file,

@@ -12,6 +12,7 @@ import dev.attune.cli.output.Terminal;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.workflows.history.HistoryQuery;
 import java.io.ByteArrayOutputStream;
@@ -145,6 +146,21 @@ class IntendedWritesTest {
 
         assertThat(listStatuses()).containsOnly("302");
         assertThat(ok("apply prod source")).doesNotContain("stopped");
+    }
+
+    @Test
+    void writeThatCouldNotBeTested_getsAnotherStage_byTheCommandInTheRefusal() throws IOException {
+        commit(503, 10);
+        ok("apply prod source");
+        withdraw();
+        String reason = IntentAdvice.append("a long reason ".repeat(30), IntentAdvice.retestRollout(PROD, 1));
+        node.rollouts.judge(PROD, 1, Judgement.UNDECIDED, VerdictCause.UNTESTED.encode(reason));
+        node.settle();
+
+        ok(findCommand(refused("apply prod source")));
+
+        assertThat(node.rollouts.record(PROD, 2).phase()).isEqualTo(Phase.STAGE);
+        assertThat(readLastWrite().origin().intended()).isNull();
     }
 
     @Test
@@ -291,13 +307,25 @@ class IntendedWritesTest {
         assertThat(refused("repeat prod --rollout 1 --intended")).contains("Nothing to repeat");
     }
 
-    /** Fails the first stage as the canary of the shop would. */
+    /** Fails both tests of the first rollout as the canaries of the shop would. */
     private void stop() {
-        String reason = "it was stopped on the canary shop/" + Instance.values()[0] + ": errors";
+        withdraw();
+        node.rollouts.judge(PROD, 1, Judgement.UNDECIDED, VerdictCause.WELL.encode(""));
+        node.settle();
+        String reason = VerdictCause.DOUBT.encode("on the canary shop/" + Instance.SHOP_2 + ": errors");
         node.rollouts.judge(
                 PROD, 1, Judgement.FAILED, IntentAdvice.append(reason, IntentAdvice.repeatRollout(PROD, 1)));
         node.settle();
         assertThat(node.rollouts.record(PROD, 1).phase()).isEqualTo(Phase.ROLLED_BACK);
+    }
+
+    private void withdraw() {
+        node.rollouts.judge(
+                PROD,
+                1,
+                Judgement.FAILED,
+                VerdictCause.DOUBT.encode("on the canary shop/" + Instance.SHOP_1 + ": errors"));
+        node.settle();
     }
 
     private void approve(String change) {

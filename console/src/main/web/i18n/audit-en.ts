@@ -4,6 +4,7 @@ const ACTIONS: Record<string, string> = {
   "file.intended": "Intended effect",
   "file.publish": "Release file",
   "file.refused": "Release refused",
+  "file.repair": "Release during an incident",
   "gray.promote": "Release canary to all",
   "gray.publish": "Start canary",
   "key.txn": "Run transaction",

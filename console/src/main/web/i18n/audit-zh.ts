@@ -42,6 +42,7 @@ const VERBS: Record<string, string> = {
   edit: "编辑",
   missed: "定时发布失败",
   refused: "发布被拒绝",
+  repair: "故障期间发布",
   reject: "驳回",
   release: "发布",
   reopen: "撤回",

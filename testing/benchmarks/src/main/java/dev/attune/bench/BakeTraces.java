@@ -59,8 +59,8 @@ public final class BakeTraces implements Callable<Integer> {
     public Integer call() {
         if (everyMinutes < 1) throw new ParameterException(spec.commandLine(), "--every must be at least 1");
         PrintWriter out = spec.commandLine().getOut();
-        out.println("| trace | writes | reported | sure | not judged | reports by kind | all 5xx: found |");
-        out.println("|---|---:|---:|---:|---:|---|---:|");
+        out.println("| trace | writes | reported | undone | not judged | reports by kind | all 5xx: found | in an incident |");
+        out.println("|---|---:|---:|---:|---:|---|---:|---:|");
         for (Path file : files)
             out.println("| " + file.getFileName() + " | "
                     + measure(RecordedTrace.readArgument(spec.commandLine(), file)) + " |");
@@ -88,7 +88,7 @@ public final class BakeTraces implements Callable<Integer> {
                 trials.remove();
             }
         }
-        return harmless.describe() + " | " + failing.toShare(failing.reported);
+        return harmless.describe() + " | " + failing.toShare(failing.reported) + " | " + harmless.toShare(harmless.repairs);
     }
 
     private static Trial failAllRequests(RecordedTrace trace, TrafficLog references) {
@@ -103,6 +103,8 @@ public final class BakeTraces implements Callable<Integer> {
     private static final class Trial {
         private final Bake bake;
         private final long endStep;
+        private final boolean isRepair;
+        private boolean isUndone;
         private Optional<Harm> harm = Optional.empty();
 
         Trial(TrafficLog references) {
@@ -110,14 +112,17 @@ public final class BakeTraces implements Callable<Integer> {
             bake = new Bake(references, step, null);
             bake.takeEffect(references, WRITE, step, Bake.DEFAULT_STEPS, false);
             endStep = step + Bake.DEFAULT_STEPS + 1;
+            isRepair = !bake.listRepairs().isEmpty();
         }
 
         /** Evaluates the step that has finished, and returns whether the result is final. */
         boolean check(TrafficLog log) {
             bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
             harm = bake.finding().map(Bake.Finding::harm).or(() -> harm);
-            // Other harm may still become sure. Recovery from a new error would make it new again for the other trials.
+            isUndone = bake.chooseUndo().write().isPresent();
+            // Other harm may still cause an undo. Recovery from a new error would make it new again for the other trials.
             return log.step() >= endStep
+                    || isUndone
                     || harm.filter(each -> each.sure() || each.symptom() == Symptom.NEW_ERROR)
                             .isPresent();
         }
@@ -128,14 +133,16 @@ public final class BakeTraces implements Callable<Integer> {
         private final Map<Symptom, Integer> kinds = new EnumMap<>(Symptom.class);
         private int writes;
         private int reported;
-        private int sure;
+        private int undone;
+        private int repairs;
         private int notJudged;
 
         void add(Trial trial) {
             writes++;
+            if (trial.isUndone) undone++;
+            if (trial.isRepair) repairs++;
             trial.harm.ifPresent(harm -> {
                 reported++;
-                if (harm.sure()) sure++;
                 kinds.merge(harm.symptom(), 1, Integer::sum);
             });
             if (trial.bake.takeVerdicts().values().stream()
@@ -147,7 +154,7 @@ public final class BakeTraces implements Callable<Integer> {
                     .map(each -> each.getKey().name().toLowerCase(Locale.ROOT) + " " + each.getValue())
                     .collect(Collectors.joining(", "));
             return String.join(
-                    " | ", Integer.toString(writes), toShare(reported), toShare(sure), toShare(notJudged), byKind);
+                    " | ", Integer.toString(writes), toShare(reported), toShare(undone), toShare(notJudged), byKind);
         }
 
         String toShare(int count) {

@@ -164,7 +164,8 @@ public final class Bake {
         boolean isRepair = claimed.isRepair()
                 || (known == null ? hasIncident(log, step) : known.excuse().isRepair());
         // The reference of a repair shows the incident, which would hide the harm of the next write.
-        if (hadRepair && !isRepair && known == null && finding == null) replaceReference(log, step);
+        if (hadRepair && !isRepair && known == null && finding == null && step > reference.step())
+            replaceReference(log, step);
         refreshReference(log, step);
         hadRepair |= isRepair;
         return isRepair ? claimed.inIncident() : claimed;

@@ -16,9 +16,9 @@ import java.util.Map;
  * @param isExcused whether it is only the response of a disabled feature
  * @param isConfined whether one instance has it, and the others do not
  * @param isIdle whether the instances report that no work hangs
- * @param knowsBefore whether the moments before the write are known, which a new leader may lack
+ * @param wasWell whether the moments before the write are known and show no symptom. A quiet application can fail without an incident
  */
-record UndoRule(long onsetStep, boolean isExcused, boolean isConfined, boolean isIdle, boolean knowsBefore) {
+record UndoRule(long onsetStep, boolean isExcused, boolean isConfined, boolean isIdle, boolean wasWell) {
     /** For a finding whose circumstances are unknown. */
     static final UndoRule ONLY_SURE = new UndoRule(Long.MAX_VALUE, false, false, false, false);
 
@@ -33,7 +33,7 @@ record UndoRule(long onsetStep, boolean isExcused, boolean isConfined, boolean i
                 isExcused,
                 HarmSpread.isConfined(harm, now, reference.usual()),
                 reference.readProgress(Period.sumNewest(steps, TrafficLog.MINUTE_STEPS)) == WorkProgress.IDLE,
-                reference.knowsLatest());
+                reference.knowsLatest() && !new HarmRule(reference, steps).showsSymptom(reference.latest()));
     }
 
     /** @param changes may lack a suspect whose time is over */
@@ -47,7 +47,7 @@ record UndoRule(long onsetStep, boolean isExcused, boolean isConfined, boolean i
         if (!harm.isUndoable() || (harm.symptom() == Symptom.SILENT && isIdle))
             return UndoChoice.refuse("this kind of harm is only reported");
         if (isConfined) return UndoChoice.refuse("only one instance is affected");
-        if (!knowsBefore) return UndoChoice.refuse("the harm may have begun before the write");
+        if (!wasWell) return UndoChoice.refuse("the harm may have begun before the write");
         if (change == null || onsetStep - change.step() > ONSET_STEPS_MAX)
             return UndoChoice.refuse("the harm began over three minutes after the write");
         return UndoChoice.of(write);

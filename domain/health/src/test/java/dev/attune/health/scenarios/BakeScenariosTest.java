@@ -31,7 +31,7 @@ final class BakeScenariosTest {
     private static final String ITEM = "GET /items/{id}";
 
     /** @param seconds until the finding, or until the verdict if there is none */
-    private record Outcome(@Nullable Harm harm, BakeVerdict verdict, int seconds) {}
+    private record Outcome(@Nullable Harm harm, BakeVerdict verdict, int seconds, boolean isUndone) {}
 
     private static Arguments harmful(
             String name, Symptom kind, boolean sure, int secondsMax, Consumer<ShopSecond> effect) {
@@ -143,6 +143,7 @@ final class BakeScenariosTest {
             assertThat(each.verdict.result()).isEqualTo(BakeVerdict.Result.WORSE);
             assertThat(each.harm).extracting(Harm::symptom, Harm::sure).containsExactly(kind, sure);
             assertThat(each.seconds).isLessThanOrEqualTo(secondsMax);
+            assertThat(each.isUndone).isEqualTo(sure || (kind != Symptom.REJECTS && kind != Symptom.REDIRECTS));
         });
     }
 
@@ -205,9 +206,7 @@ final class BakeScenariosTest {
             System.out.println(scenario.name() + ": "
                     + outcomes.stream().filter(each -> each.harm != null).count() + " of " + RUNS
                     + " reported, "
-                    + outcomes.stream()
-                            .filter(each -> each.harm != null && each.harm.sure())
-                            .count() + " sure, after at most "
+                    + outcomes.stream().filter(Outcome::isUndone).count() + " undone, after at most "
                     + outcomes.stream().mapToInt(Outcome::seconds).max().orElseThrow() + " s");
         return outcomes;
     }
@@ -225,7 +224,7 @@ final class BakeScenariosTest {
             bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
             BakeVerdict verdict = bake.takeVerdicts().get(1L);
             if (verdict != null)
-                return new Outcome(bake.finding().map(Bake.Finding::harm).orElse(null), verdict, shop.seconds());
+                return new Outcome(bake.finding().map(Bake.Finding::harm).orElse(null), verdict, shop.seconds(), bake.chooseUndo().write().isPresent());
         }
     }
 }

@@ -39,10 +39,13 @@ final class ProtectedEnvironmentIT {
     private static final int STEP_MILLIS = 500;
     // The bake time needs 12 complete steps before the write.
     private static final int HISTORY_REPORTS = 18;
+    private static final int INCIDENT_REPORTS = 5;
     private static final String STAGE = "testing on the canary";
 
     // The instances that have answered with something else than 200, as APPLICATION/ID.
     private final Set<String> harmed = ConcurrentHashMap.newKeySet();
+    // The applications whose database is down.
+    private final Set<String> failing = ConcurrentHashMap.newKeySet();
     private final AtomicInteger reports = new AtomicInteger();
     private final ServerCluster cluster;
     private final AttuneClient client;
@@ -59,7 +62,7 @@ final class ProtectedEnvironmentIT {
                 .snapshotDirectory(null)
                 .signalInterval(Duration.ofMillis(STEP_MILLIS))
                 .build();
-        for (String each : List.of("redirecting", "shared", "repaired")) start(each, 3);
+        for (String each : List.of("redirecting", "shared", "repaired", "failing")) start(each, 3);
         start("single", 1);
         ok("environment protect prod");
         await().atMost(Duration.ofMinutes(1)).until(() -> reports.get() >= HISTORY_REPORTS);
@@ -164,7 +167,9 @@ final class ProtectedEnvironmentIT {
     void repairs_andWritesThatNobodyUses_haveNoStage() {
         String file = awaitBusy("repaired");
 
-        assertThat(ok("set " + file + " feature false")).doesNotContain("canary");
+        assertThat(ok("set " + file + " feature false"))
+                .contains("no canary: the write only turns switches off")
+                .doesNotContain(STAGE);
         assertThat(ok("rollback " + file + " -y")).doesNotContain("canary");
         assertThat(ok("set " + file + " unread 1"))
                 .contains("no canary: repaired uses no changed key")
@@ -172,6 +177,23 @@ final class ProtectedEnvironmentIT {
         assertThat(attune.refused("", "set", file, "status", "many"))
                 .contains("Nothing was published")
                 .doesNotContain(STAGE);
+    }
+
+    @Test
+    void writeDuringAnIncident_goesOutAtOnce_andIsNotBlamed() {
+        String file = awaitBusy("failing");
+        failing.add("failing");
+        int before = reports.get();
+        await().atMost(Duration.ofMinutes(1)).until(() -> reports.get() >= before + INCIDENT_REPORTS);
+
+        assertThat(ok("set " + file + " banner sorry"))
+                .contains("no canary: failing is already failing, so the write goes out at once")
+                .doesNotContain(STAGE);
+
+        assertThat(attune.refused("", "history", "prod/failing", "--limit", "1", "--wait"))
+                .contains("the application was already");
+        assertThat(ok("get " + file)).contains("banner=sorry");
+        assertThat(ok("audit list")).contains("file.repair");
     }
 
     @Test
@@ -230,8 +252,9 @@ final class ProtectedEnvironmentIT {
             BoundRecord<Shop> shop = config.bind("", Shop.class);
             config.signals().source(report -> {
                 if (shop.get().status != 200) harmed.add(name);
-                report.accept(measure("count", shop.get().status, 100));
-                report.accept(measure("sum", shop.get().status, 2));
+                int status = failing.contains(application) ? 500 : shop.get().status;
+                report.accept(measure("count", status, 100));
+                report.accept(measure("sum", status, 2));
                 if (instances == 1) reports.incrementAndGet();
             });
         }

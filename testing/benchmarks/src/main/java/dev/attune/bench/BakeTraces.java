@@ -59,7 +59,8 @@ public final class BakeTraces implements Callable<Integer> {
     public Integer call() {
         if (everyMinutes < 1) throw new ParameterException(spec.commandLine(), "--every must be at least 1");
         PrintWriter out = spec.commandLine().getOut();
-        out.println("| trace | writes | reported | undone | not judged | reports by kind | all 5xx: found | in an incident |");
+        out.println(
+                "| trace | writes | reported | undone | not judged | reports by kind | all 5xx: found | in an incident |");
         out.println("|---|---:|---:|---:|---:|---|---:|---:|");
         for (Path file : files)
             out.println("| " + file.getFileName() + " | "
@@ -88,7 +89,8 @@ public final class BakeTraces implements Callable<Integer> {
                 trials.remove();
             }
         }
-        return harmless.describe() + " | " + failing.toShare(failing.reported) + " | " + harmless.toShare(harmless.repairs);
+        return harmless.describe() + " | " + failing.toShare(failing.reported) + " | "
+                + harmless.toShare(harmless.repairs);
     }
 
     private static Trial failAllRequests(RecordedTrace trace, TrafficLog references) {
@@ -120,7 +122,8 @@ public final class BakeTraces implements Callable<Integer> {
             bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
             harm = bake.finding().map(Bake.Finding::harm).or(() -> harm);
             isUndone = bake.chooseUndo().write().isPresent();
-            // Other harm may still cause an undo. Recovery from a new error would make it new again for the other trials.
+            // Other harm may still cause an undo. Recovery from a new error would make it new again for the other
+            // trials.
             return log.step() >= endStep
                     || isUndone
                     || harm.filter(each -> each.sure() || each.symptom() == Symptom.NEW_ERROR)

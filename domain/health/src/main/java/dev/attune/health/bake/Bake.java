@@ -133,23 +133,23 @@ public final class Bake {
 
     /** Notes a write that some instances may use already. Its rollout judges it, but it is a suspect if another change is followed by harm. */
     public void begin(TrafficLog log, long write, long step, boolean isOnCanary) {
-        begin(log, write, step, isOnCanary, Excuse.NONE);
+        begin(log, write, step, isOnCanary, WriteExcuse.NONE);
     }
 
     /** Works like {@link #begin(TrafficLog, long, long, boolean)}, for a write that may have an excuse. */
-    public void begin(TrafficLog log, long write, long step, boolean isOnCanary, Excuse claimed) {
-        Excuse excuse = admit(log, write, step, claimed);
+    public void begin(TrafficLog log, long write, long step, boolean isOnCanary, WriteExcuse claimed) {
+        WriteExcuse excuse = admit(log, write, step, claimed);
         put(write, new BakedChange(isOnCanary ? Kind.ON_CANARY : Kind.IN_PROGRESS, step, NEVER, true, excuse));
     }
 
     /** Starts the time of a write. */
     public void takeEffect(TrafficLog log, long write, long step, int steps, boolean isUndo) {
-        takeEffect(log, write, step, steps, isUndo, Excuse.NONE);
+        takeEffect(log, write, step, steps, isUndo, WriteExcuse.NONE);
     }
 
     /** Starts the time of a write that may have an excuse. During an incident, any write is a repair. */
-    public void takeEffect(TrafficLog log, long write, long step, int steps, boolean isUndo, Excuse claimed) {
-        Excuse excuse = admit(log, write, step, claimed);
+    public void takeEffect(TrafficLog log, long write, long step, int steps, boolean isUndo, WriteExcuse claimed) {
+        WriteExcuse excuse = admit(log, write, step, claimed);
         boolean isPast = inheritedUndos.contains(write);
         boolean undoes = isPast || (isUndo && (finding != null || !changes.isEmpty()));
         put(write, new BakedChange(undoes ? Kind.UNDO : Kind.RELEASED, step, step + steps, false, excuse));
@@ -159,7 +159,7 @@ public final class Bake {
     }
 
     /** Returns the excuse of a write. Only the first look at the traffic counts, because the write itself can start an incident. */
-    private Excuse admit(TrafficLog log, long write, long step, Excuse claimed) {
+    private WriteExcuse admit(TrafficLog log, long write, long step, WriteExcuse claimed) {
         BakedChange known = changes.get(write);
         boolean isRepair = claimed.isRepair()
                 || (known == null ? hasIncident(log, step) : known.excuse().isRepair());
@@ -194,14 +194,14 @@ public final class Bake {
 
     /** Notes the step of a tuning policy. It gets no verdict, but it can be a suspect. */
     public void noteTuningStep(long number, long step) {
-        put(number, new BakedChange(Kind.TUNING_STEP, step, step + CONTINUED_STEPS, true, Excuse.NONE));
+        put(number, new BakedChange(Kind.TUNING_STEP, step, step + CONTINUED_STEPS, true, WriteExcuse.NONE));
         fromStep = Math.min(fromStep, step + 1);
     }
 
     /** Notes that a write in progress was rolled back. It gets a verdict only if the application does not recover. */
     public void rollBack(long write, long step, int steps) {
         BakedChange before = changes.get(write);
-        put(write, new BakedChange(Kind.UNDO, step, step + steps, true, Excuse.NONE));
+        put(write, new BakedChange(Kind.UNDO, step, step + steps, true, WriteExcuse.NONE));
         if (inheritedUndos.contains(write)) return;
         noteUndo(step);
         undoWasOfCanary = before != null && before.kind() == Kind.ON_CANARY;
@@ -308,8 +308,8 @@ public final class Bake {
         HarmRule.Found any = apply(rule, log, steps).orElse(null);
         if (any == null) return Optional.empty();
         long onset = last - any.stepsSinceOnset();
-        Excuse excuse = findExcuse(any.harm(), onset, reaction);
-        if (excuse == Excuse.NONE) return Optional.of(new Sighting(any.harm(), onset, false));
+        WriteExcuse excuse = findExcuse(any.harm(), onset, reaction);
+        if (excuse == WriteExcuse.NONE) return Optional.of(new Sighting(any.harm(), onset, false));
         HarmRule.Found rest = rule.beyond(excuse).find(log.errors()).orElse(null);
         if (rest != null && (excuse.isIntended() || rest.harm().isUndoable()))
             return Optional.of(new Sighting(rest.harm(), last - rest.stepsSinceOnset(), false));
@@ -319,15 +319,15 @@ public final class Bake {
         return Optional.empty();
     }
 
-    private Excuse findExcuse(Harm harm, long onset, Reaction reaction) {
-        if (!harm.instances().isEmpty()) return Excuse.NONE;
-        if (intendedEffect != null && !harm.exceeds(intendedEffect)) return Excuse.INTENDED;
-        List<Excuse> excuses =
+    private WriteExcuse findExcuse(Harm harm, long onset, Reaction reaction) {
+        if (!harm.instances().isEmpty()) return WriteExcuse.NONE;
+        if (intendedEffect != null && !harm.exceeds(intendedEffect)) return WriteExcuse.INTENDED;
+        List<WriteExcuse> excuses =
                 Suspects.select(changes, onset, true, clearsEarlier(harm, reaction), false).writes().stream()
                         .map(each -> Objects.requireNonNull(changes.get(each)).excuse())
                         .toList();
-        if (excuses.stream().anyMatch(Excuse::isIntended)) return Excuse.INTENDED;
-        return excuses.contains(Excuse.SWITCH_OFF) ? Excuse.SWITCH_OFF : Excuse.NONE;
+        if (excuses.stream().anyMatch(WriteExcuse::isIntended)) return WriteExcuse.INTENDED;
+        return excuses.contains(WriteExcuse.SWITCH_OFF) ? WriteExcuse.SWITCH_OFF : WriteExcuse.NONE;
     }
 
     private static boolean clearsEarlier(Harm harm, Reaction reaction) {
@@ -391,9 +391,9 @@ public final class Bake {
         if (suspects.isEmpty() && !followsUndo) return;
         finding = new Finding(harm, List.copyOf(suspects), finding == null ? now : finding.step, followsUndo);
         undoRule = UndoRule.of(harm, found.onsetStep, found.isExcused, reference, steps);
-        mayBeIntended = Excuse.INTENDED.mayCover(harm)
+        mayBeIntended = WriteExcuse.INTENDED.mayCover(harm)
                 && new HarmRule(reference, steps)
-                        .beyond(Excuse.INTENDED)
+                        .beyond(WriteExcuse.INTENDED)
                         .find(new ErrorHistory())
                         .isEmpty();
         suspects.forEach(each -> markWorse(each, harm.describe()));
@@ -533,7 +533,7 @@ public final class Bake {
                 : undoRule.choose(finding.harm, finding.suspects, changes);
     }
 
-    /** Returns whether {@link Excuse#INTENDED} would have covered the finding. */
+    /** Returns whether {@link WriteExcuse#INTENDED} would have covered the finding. */
     public boolean mayBeIntended() {
         return mayBeIntended;
     }
@@ -554,7 +554,8 @@ public final class Bake {
     /** Returns whether other instances than those before a write in this step serve most requests, as after a deployment. */
     public boolean areInstancesReplaced(TrafficLog log, long writeStep) {
         WorkKind kind = reference.usual().listKinds().stream().findFirst().orElse(WorkKind.REQUESTS);
-        Period newest = Period.sum(log.readSince(log.step() - TrafficLog.MINUTE_STEPS)).select(kind);
+        Period newest =
+                Period.sum(log.readSince(log.step() - TrafficLog.MINUTE_STEPS)).select(kind);
         // A stored reference has only the busiest instances.
         Period usual = reference.usual().select(kind);
         SortedSet<String> known = new TreeSet<>(usual.instances().names());

@@ -8,7 +8,7 @@ package dev.attune.health.bake;
  * @param judged whether it needs no further verdict, unless it becomes a suspect
  * @param worsened whether it is a repair with which the application got clearly worse
  */
-record BakedChange(Kind kind, long step, long endStep, boolean judged, Excuse excuse, boolean worsened) {
+record BakedChange(Kind kind, long step, long endStep, boolean judged, WriteExcuse excuse, boolean worsened) {
     enum Kind {
         /** Only one instance has it. */
         ON_CANARY,
@@ -20,7 +20,7 @@ record BakedChange(Kind kind, long step, long endStep, boolean judged, Excuse ex
         TUNING_STEP
     }
 
-    BakedChange(Kind kind, long step, long endStep, boolean judged, Excuse excuse) {
+    BakedChange(Kind kind, long step, long endStep, boolean judged, WriteExcuse excuse) {
         this(kind, step, endStep, judged, excuse, false);
     }
 

@@ -61,7 +61,7 @@ public final class HarmRule {
 
     private final Reference reference;
     private final List<Period> steps;
-    private final Excuse excuse;
+    private final WriteExcuse excuse;
     private final boolean countsUnavailable;
     private final boolean isBrief;
 
@@ -82,26 +82,26 @@ public final class HarmRule {
 
     /** @param steps the steps since the first write, oldest first */
     public HarmRule(Reference reference, List<Period> steps) {
-        this(reference, steps, Excuse.NONE, false);
+        this(reference, steps, WriteExcuse.NONE, false);
     }
 
-    private HarmRule(Reference reference, List<Period> steps, Excuse excuse, boolean isBrief) {
+    private HarmRule(Reference reference, List<Period> steps, WriteExcuse excuse, boolean isBrief) {
         this.reference = reference;
         this.steps = steps;
         this.excuse = excuse;
         this.isBrief = isBrief;
-        this.countsUnavailable = excuse == Excuse.SWITCH_OFF
+        this.countsUnavailable = excuse == WriteExcuse.SWITCH_OFF
                 ? UnavailableResponses.areTimeouts(Period.sumNewest(steps, SURE_STEPS), reference)
                 : !excuse.isIntended();
     }
 
     /** Returns the rule for harm that need not have lasted. It ignores the 4xx responses and redirects of single routes. */
     static HarmRule ofLastMoments(Reference reference, List<Period> steps) {
-        return new HarmRule(reference, steps, Excuse.NONE, true);
+        return new HarmRule(reference, steps, WriteExcuse.NONE, true);
     }
 
     /** Returns the rule for the harm that an excuse does not cover. */
-    HarmRule beyond(Excuse other) {
+    HarmRule beyond(WriteExcuse other) {
         return new HarmRule(reference, steps, other, isBrief);
     }
 
@@ -308,7 +308,7 @@ public final class HarmRule {
                         LASTING_STEPS, requestsMin, any -> perStep)
                 .filter(window -> window.holds(operation, work -> work.all() == 0) && window.holds(Period::isHeard));
         Optional<Found> stuck = silence.apply(ROUTE_REQUESTS_MIN)
-                .filter(window -> reference.readProgress(reference.latest()) != WorkProgress.STUCK
+                .filter(window -> !wasStuck(operation)
                         && window.holds(part -> reference.readProgress(part) == WorkProgress.STUCK))
                 .map(window ->
                         toSilence(operation, window, perStep * window.steps().size()));
@@ -321,6 +321,12 @@ public final class HarmRule {
                                         perStep * window.steps().size()))
                                 .filter(any -> reference.steady() && !isMeantToBeIdle(window.sum()))
                         : findFiltered(operation, window, perStep));
+    }
+
+    /** Work that was already stuck says nothing about one route. It explains the end of all requests only if those had ended too. */
+    private boolean wasStuck(String operation) {
+        return reference.readProgress(reference.latest()) == WorkProgress.STUCK
+                && (!operation.equals(Period.ALL) || reference.latest().total().all() == 0);
     }
 
     /** A load balancer sends nothing to instances that are unready on purpose. */

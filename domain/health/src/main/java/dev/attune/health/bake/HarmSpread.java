@@ -24,12 +24,19 @@ final class HarmSpread {
         if (harm.symptom() == Symptom.UNREADY) return harm.after() == 1 && harm.count() > 1;
         List<Excess> all = now.instances().names().stream()
                 .map(each -> measure(
-                        harm.symptom(), now.instances().get(each), usual.instances().get(each), usual.total()))
+                        harm.symptom(),
+                        now.instances().get(each),
+                        usual.instances().get(each),
+                        usual.total()))
                 .toList();
-        Excess worst = all.stream().max(Comparator.comparingDouble(Excess::amount)).orElse(new Excess(0, 0));
+        Excess worst =
+                all.stream().max(Comparator.comparingDouble(Excess::amount)).orElse(new Excess(0, 0));
         double amount = all.stream().mapToDouble(Excess::amount).sum();
         double otherRequests = all.stream().mapToDouble(Excess::requests).sum() - worst.requests;
-        return worst.amount > WORST_SHARE_MIN * amount
+        // Instances have no routes, so the failures of a small one can be lost among the usual errors.
+        double ofRoute = harm.subject().isEmpty() ? 0 : harm.symptom().count(now.get(harm.subject()));
+        return 2 * worst.amount > ofRoute
+                && worst.amount > WORST_SHARE_MIN * amount
                 && otherRequests >= OTHER_REQUESTS_MIN
                 && worst.amount / worst.requests > RATE_FACTOR_MIN * (amount - worst.amount) / otherRequests;
     }

@@ -42,7 +42,8 @@ record UndoRule(long onsetStep, boolean isExcused, boolean isConfined, boolean i
         long write = suspects.get(0);
         BakedChange change = changes.get(write);
         if (change != null && change.excuse().isRepair()) return UndoChoice.refuse("the write may be a repair");
-        if (isExcused) return UndoChoice.refuse("the write turns a switch off, and a disabled feature responds like this");
+        if (isExcused)
+            return UndoChoice.refuse("the write turns a switch off, and a disabled feature responds like this");
         if (harm.sure()) return UndoChoice.of(write);
         if (!harm.isUndoable() || (harm.symptom() == Symptom.SILENT && isIdle))
             return UndoChoice.refuse("this kind of harm is only reported");

@@ -185,7 +185,7 @@ final class BakeScenariosTest {
         assertNotJudged(run(fails, 60), "too little history");
         assertNotJudged(
                 run(new RouteScenario("failed before", 1, x -> x.when(x.time > -60, () -> x.answer(ALL, 500, 1))), 600),
-                "began before the write");
+                "already failing");
         assertNotJudged(run(hangs, 600), "too few requests");
         assertNotJudged(run(hangsLater, 600), "no request completed");
         assertNotJudged(run(quiet, 600), "requests");
@@ -224,7 +224,11 @@ final class BakeScenariosTest {
             bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
             BakeVerdict verdict = bake.takeVerdicts().get(1L);
             if (verdict != null)
-                return new Outcome(bake.finding().map(Bake.Finding::harm).orElse(null), verdict, shop.seconds(), bake.chooseUndo().write().isPresent());
+                return new Outcome(
+                        bake.finding().map(Bake.Finding::harm).orElse(null),
+                        verdict,
+                        shop.seconds(),
+                        bake.chooseUndo().write().isPresent());
         }
     }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
-import dev.attune.health.bake.Excuse;
 import dev.attune.health.bake.Incident;
 import dev.attune.health.bake.IncidentRule;
+import dev.attune.health.bake.WriteExcuse;
 import dev.attune.health.work.TrafficLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +81,7 @@ final class IncidentScenariosTest {
                     Fault fault = listFaults(age + random.nextInt(-120, 240)).getOrDefault(name, (x, any, same) -> {});
                     Consumer<ShopSecond> effect =
                             x -> x.when(x.time >= -age, () -> fault.apply(x, x.time + age, x.hasRelease ? left : 1));
-                    outcomes.add(run(effect, age + (run % 2 == 0 ? 240 : 900), Excuse.NONE, random.nextInt()));
+                    outcomes.add(run(effect, age + (run % 2 == 0 ? 240 : 900), WriteExcuse.NONE, random.nextInt()));
                 }
             print(name, outcomes);
             all.addAll(outcomes);
@@ -93,13 +93,14 @@ final class IncidentScenariosTest {
 
     @Test
     void hang_isAnIncident() {
-        assertThat(repeat(x -> x.when(x.time > -40, () -> x.hang(ALL)), Excuse.NONE))
+        assertThat(repeat(x -> x.when(x.time > -40, () -> x.hang(ALL)), WriteExcuse.NONE))
                 .allMatch(each -> each.incident.isPresent() && each.reaction == Reaction.NONE);
     }
 
     @Test
     void repairThatEndsTheRemainingSuccesses_isReported() {
-        assertThat(repeat(x -> x.when(x.time > -100, () -> x.answer(ALL, 500, x.hasRelease ? 1 : 0.3)), Excuse.NONE))
+        assertThat(repeat(
+                        x -> x.when(x.time > -100, () -> x.answer(ALL, 500, x.hasRelease ? 1 : 0.3)), WriteExcuse.NONE))
                 .allMatch(each -> each.reaction == Reaction.REPORTED);
     }
 
@@ -107,9 +108,9 @@ final class IncidentScenariosTest {
     void harmToOneInstance_isToldFromThatOfAll() {
         for (Consumer<ShopSecond> fault :
                 List.<Consumer<ShopSecond>>of(x -> x.answer(ALL, 500, 1), x -> x.slow(ALL, 30))) {
-            assertThat(repeat(x -> x.when(x.time > -60 && x.instance == 0, () -> fault.accept(x)), Excuse.NONE))
+            assertThat(repeat(x -> x.when(x.time > -60 && x.instance == 0, () -> fault.accept(x)), WriteExcuse.NONE))
                     .allMatch(each -> each.incident.orElseThrow().isOnOneInstance());
-            assertThat(repeat(x -> x.when(x.time > -60, () -> fault.accept(x)), Excuse.NONE))
+            assertThat(repeat(x -> x.when(x.time > -60, () -> fault.accept(x)), WriteExcuse.NONE))
                     .noneMatch(each -> each.incident.orElseThrow().isOnOneInstance());
         }
     }
@@ -123,7 +124,7 @@ final class IncidentScenariosTest {
         scenarios.add(new RouteScenario("always fails a little", 1, x -> x.answer(ALL, 500, x.between(0.02, 0.2))));
         List<Outcome> all = new ArrayList<>();
         for (RouteScenario scenario : scenarios)
-            for (int run = 0; run < RUNS; run++) all.add(run(scenario.effect(), 900, Excuse.NONE, all.size()));
+            for (int run = 0; run < RUNS; run++) all.add(run(scenario.effect(), 900, WriteExcuse.NONE, all.size()));
         print("harmless", all);
 
         assertThat(all).filteredOn(each -> each.incident.isPresent()).hasSizeLessThanOrEqualTo(all.size() / 50);
@@ -134,7 +135,8 @@ final class IncidentScenariosTest {
     @Test
     void unrelatedOutage_undoesAWriteOnlyIfItBeginsWithinThreeMinutes() {
         for (int start : List.of(30, 150, 210, 270)) {
-            List<Outcome> outcomes = repeat(x -> x.when(x.time > start, () -> x.answer(ALL, 500, 0.4)), Excuse.NONE);
+            List<Outcome> outcomes =
+                    repeat(x -> x.when(x.time > start, () -> x.answer(ALL, 500, 0.4)), WriteExcuse.NONE);
             print("an unrelated outage after " + start + " s", outcomes);
             assertThat(outcomes).allMatch(each -> (each.reaction == Reaction.UNDONE) == (start < 180));
         }
@@ -186,18 +188,20 @@ final class IncidentScenariosTest {
             Consumer<ShopSecond> effect, Reaction plain, Reaction ofSwitch, Reaction intended) {
         Consumer<ShopSecond> ofWrite = x -> x.when(x.hasRelease, () -> effect.accept(x));
 
-        assertThat(repeat(ofWrite, Excuse.NONE)).extracting(Outcome::reaction).containsOnly(plain);
-        assertThat(repeat(ofWrite, Excuse.SWITCH_OFF))
+        assertThat(repeat(ofWrite, WriteExcuse.NONE))
+                .extracting(Outcome::reaction)
+                .containsOnly(plain);
+        assertThat(repeat(ofWrite, WriteExcuse.SWITCH_OFF))
                 .extracting(Outcome::reaction)
                 .containsOnly(ofSwitch);
-        assertThat(repeat(ofWrite, Excuse.INTENDED))
+        assertThat(repeat(ofWrite, WriteExcuse.INTENDED))
                 .extracting(Outcome::reaction)
                 .containsOnly(intended);
     }
 
     @Test
     void intendedEffect_isNamed_andIsNoGoodNews() {
-        assertThat(repeat(x -> x.when(x.hasRelease, () -> x.filter(ALL, 503, 1)), Excuse.INTENDED))
+        assertThat(repeat(x -> x.when(x.hasRelease, () -> x.filter(ALL, 503, 1)), WriteExcuse.INTENDED))
                 .allSatisfy(each -> {
                     assertThat(each.verdict.result()).isEqualTo(BakeVerdict.Result.NOT_JUDGED);
                     assertThat(each.verdict.detail()).startsWith("as intended, 100% of");
@@ -206,20 +210,20 @@ final class IncidentScenariosTest {
 
     @Test
     void burstOfErrors_isExplained() {
-        assertThat(repeat(x -> x.when(x.time > 60 && x.time < 80, () -> x.answer(ALL, 500, 1)), Excuse.NONE))
+        assertThat(repeat(x -> x.when(x.time > 60 && x.time < 80, () -> x.answer(ALL, 500, 1)), WriteExcuse.NONE))
                 .allSatisfy(each -> {
                     assertThat(each.verdict.result()).isEqualTo(BakeVerdict.Result.NO_HARM_SEEN);
                     assertThat(each.verdict.detail()).contains("the errors have ended");
                 });
     }
 
-    private static List<Outcome> repeat(Consumer<ShopSecond> effect, Excuse excuse) {
+    private static List<Outcome> repeat(Consumer<ShopSecond> effect, WriteExcuse excuse) {
         return IntStream.range(0, RUNS)
                 .mapToObj(run -> run(effect, 300, excuse, run))
                 .toList();
     }
 
-    private static Outcome run(Consumer<ShopSecond> effect, int historySeconds, Excuse excuse, int run) {
+    private static Outcome run(Consumer<ShopSecond> effect, int historySeconds, WriteExcuse excuse, int run) {
         SplittableRandom random = new SplittableRandom(SEED * 1_000_003 + run);
         var size = new SimulatedShop.Size(3, run % 2 == 0 ? 3 : 10, random.nextBoolean() ? 0 : 10);
         SimulatedShop shop = new SimulatedShop(new RouteScenario("", 3, effect), size, random)

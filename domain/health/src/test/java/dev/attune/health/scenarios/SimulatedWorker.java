@@ -2,7 +2,7 @@ package dev.attune.health.scenarios;
 
 import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
-import dev.attune.health.bake.Excuse;
+import dev.attune.health.bake.WriteExcuse;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.CanaryRule;
 import dev.attune.health.guards.CanaryCondition;
@@ -104,11 +104,15 @@ final class SimulatedWorker {
                 Steps.DEFAULT.times(CanaryRule.STAGE_STEPS),
                 StageEvaluator.DEFAULT.pointsMin());
         while (true) {
-            var stage = new StageEvidence(List.of(), new StageEvidence.Canaries(1, 1, 0, 0), List.of(), now * 1_000L, "");
+            var stage =
+                    new StageEvidence(List.of(), new StageEvidence.Canaries(1, 1, 0, 0), List.of(), now * 1_000L, "");
             CanaryCondition condition = CanaryCondition.read(log, reference, canaries, changedStep);
-            StageReview review = analyze(canary).review(evaluator, CanaryJudge.GUARDS, stage, Map.of(), before, condition);
+            StageReview review =
+                    analyze(canary).review(evaluator, CanaryJudge.GUARDS, stage, Map.of(), before, condition);
             CanaryJudge.Decision decision = judge.decide(
-                    review, log, new CanaryJudge.Stage(canaries, changedStep, true, now >= STEP * CanaryRule.DEADLINE_STEPS, false));
+                    review,
+                    log,
+                    new CanaryJudge.Stage(canaries, changedStep, true, now >= STEP * CanaryRule.DEADLINE_STEPS, false));
             if (decision.result() != CanaryJudge.Result.WAITING) return decision;
             advance();
         }
@@ -116,7 +120,8 @@ final class SimulatedWorker {
 
     private StageAnalysis analyze(int canary) {
         TreeMap<String, ComparisonSide> sides = new TreeMap<>();
-        for (int i = 0; i < instances; i++) sides.put("i" + i, i == canary ? ComparisonSide.CANARY : ComparisonSide.BASELINE);
+        for (int i = 0; i < instances; i++)
+            sides.put("i" + i, i == canary ? ComparisonSide.CANARY : ComparisonSide.BASELINE);
         return new StageAnalysis(
                 store,
                 new ConnectedInstances(sides),
@@ -129,7 +134,7 @@ final class SimulatedWorker {
     Bake release(boolean isHarmful) {
         Arrays.fill(isBroken, isHarmful);
         Bake bake = new Bake(log, step(), null);
-        bake.takeEffect(log, WRITE, step(), Bake.DEFAULT_STEPS, false, Excuse.NONE);
+        bake.takeEffect(log, WRITE, step(), Bake.DEFAULT_STEPS, false, WriteExcuse.NONE);
         bake.takeVerdicts();
         return bake;
     }
@@ -184,7 +189,8 @@ final class SimulatedWorker {
         Map.of("_count", 500.0, "_sum", 20.0)
                 .forEach((suffix, increase) -> store.offer(
                         "billing",
-                        new Sample.Increase(SeriesId.of("http_server_requests_seconds" + suffix, id, labels), millis(), increase),
+                        new Sample.Increase(
+                                SeriesId.of("http_server_requests_seconds" + suffix, id, labels), millis(), increase),
                         millis()));
     }
 }

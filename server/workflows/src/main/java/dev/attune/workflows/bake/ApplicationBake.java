@@ -9,10 +9,10 @@ import dev.attune.config.settings.BakeSettings;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
-import dev.attune.health.bake.Excuse;
 import dev.attune.health.bake.Harm;
 import dev.attune.health.bake.ReferenceSummary;
 import dev.attune.health.bake.UndoChoice;
+import dev.attune.health.bake.WriteExcuse;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.services.bake.BakeRecord;
 import dev.attune.services.bake.HarmReport;
@@ -124,7 +124,7 @@ final class ApplicationBake {
         int usual = Steps.DEFAULT.count(TimeUnit.SECONDS.toMillis(settings.seconds()));
         int length = (int) Math.max(usual, measureContinuation(write, result, step));
         untilMillis.put(number, (step + length + 1) * steps.millis());
-        Excuse excuse = readExcuse(view, write);
+        WriteExcuse excuse = readExcuse(view, write);
         switch (result.outcome()) {
             case IN_PROGRESS -> {
                 boolean isOnCanary = write.isOnCanary(view);
@@ -140,11 +140,11 @@ final class ApplicationBake {
         }
     }
 
-    private Excuse readExcuse(StoreView view, TracedWrite write) {
-        Excuse excuse = Excuse.NONE;
-        if (write.isIntended()) excuse = Excuse.INTENDED;
+    private WriteExcuse readExcuse(StoreView view, TracedWrite write) {
+        WriteExcuse excuse = WriteExcuse.NONE;
+        if (write.isIntended()) excuse = WriteExcuse.INTENDED;
         // Only an undo needs to know the switches, which are expensive to find.
-        else if (chooseReaction(view) != Bake.Reaction.REPORT && write.turnsOff(view)) excuse = Excuse.SWITCH_OFF;
+        else if (chooseReaction(view) != Bake.Reaction.REPORT && write.turnsOff(view)) excuse = WriteExcuse.SWITCH_OFF;
         boolean isRepair = write.isRepairOf(application.application())
                 || (inherited != null && inherited.hasRepair(write.revision()));
         return isRepair ? excuse.inIncident() : excuse;

@@ -3,7 +3,7 @@ package dev.attune.health.bake;
 import dev.attune.health.work.Symptom;
 
 /** What a write is not undone for. The protection stops mistakes, not decisions. */
-public enum Excuse {
+public enum WriteExcuse {
     NONE,
     /** It only turns switches off. A disabled feature responds promptly with 503 or 4xx, which is only reported. */
     SWITCH_OFF,
@@ -15,7 +15,7 @@ public enum Excuse {
     INTENDED_REPAIR;
 
     /** Returns the excuse of the same write during an incident. */
-    public Excuse inIncident() {
+    public WriteExcuse inIncident() {
         return isIntended() ? INTENDED_REPAIR : REPAIR;
     }
 

@@ -23,7 +23,7 @@ import { Events } from "./events";
 import { Fleet } from "./fleet";
 import { Guards } from "./guards";
 import { useInstances } from "./instances";
-import { Stages } from "./stages";
+import { isProtectedWrite, Stages } from "./stages";
 
 export function RolloutsPage({ env }: { env: string }) {
   const list = useLive<{ rollouts: Rollout[] }>(api`envs/${env}/rollouts`);
@@ -135,7 +135,7 @@ function RolloutActions({ rollout, path }: { rollout: Rollout; path: string }) {
     confirmAction({ action: t.abort, asksReason: true, effect: t.abortEffect, run: (reason) => send("abort", reason) });
   return (
     <>
-      {(paused || phase === "STAGE" || phase === "QUEUED") && (
+      {(paused || phase === "STAGE" || phase === "QUEUED") && !isProtectedWrite(rollout) && (
         <Button
           label={paused ? t.resume : t.pause}
           blocked={blocked}

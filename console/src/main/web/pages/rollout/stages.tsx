@@ -12,6 +12,14 @@ interface Step {
   judged?: boolean;
 }
 
+export const isProtectedWrite = ({ onInconclusive }: Rollout) => onInconclusive === "proceed";
+
+/** A protected write has a second stage only if its first test has failed. */
+const isFailedTest = (rollout: Rollout, index: number) => isProtectedWrite(rollout) && index === 0 && rollout.stage > 1;
+
+const isWithdrawn = (rollout: Rollout) =>
+  isProtectedWrite(rollout) && /^the (first test failed|test begins again)/.test(rollout.reason);
+
 /** The steps of a rollout, with the progress of the current one. */
 export function Stages({ rollout }: { rollout: Rollout }) {
   const now = useNow(1_000);
@@ -20,9 +28,10 @@ export function Stages({ rollout }: { rollout: Rollout }) {
   const current = rollout.phase === "COMMITTED" ? steps.length : findCurrentStep(rollout, steps.length);
   const describe = ({ millis, judged }: Step, index: number): [Tone, progress: number, detail: string] => {
     if (failed) return ["idle", 0, rolloutStatus(rollout).label];
-    if (index < current) return ["done", 1, t.done];
+    if (index < current) return isFailedTest(rollout, index) ? ["warning", 1, t.fail] : ["done", 1, t.done];
     if (index > current) return ["idle", 0, millis ? span(millis) : t.pending];
     if (rollout.paused) return ["warning", 1, t.paused];
+    if (isWithdrawn(rollout)) return ["warning", 0, t.waitingForRecovery];
     const left = (millis ?? 0) - Math.max(0, now - Date.parse(rollout.moved));
     if (millis && left > 0) return ["active", Math.max(0.02, 1 - left / millis), t.timeLeft(span(left))];
     return ["active", 1, judged ? t.waitingForGuards : t.waitingForInstances];
@@ -47,16 +56,19 @@ export function Stages({ rollout }: { rollout: Rollout }) {
 
 /** Names the current stage of a staged rollout, and its remaining time. */
 export function describeProgress(rollout: Rollout): string {
+  if (isWithdrawn(rollout)) return t.waitingForRecovery;
   const steps = listSteps(rollout);
   const left = Date.parse(rollout.moved) + (steps[rollout.stage - 1]?.millis ?? 0) - Date.now();
   return t.stageOf(rollout.stage, steps.length) + (left > 0 && !rollout.paused ? ` · ${t.timeLeft(span(left))}` : "");
 }
 
-function listSteps({ strategy, stages = [], targets }: Rollout): Step[] {
+function listSteps(rollout: Rollout): Step[] {
+  const { strategy, stages = [], targets } = rollout;
   if (strategy === "atomic") return ATOMIC_PHASES.map((phase) => ({ name: t.atomicSteps[phase] }));
   const all = t.allInstances;
   let reached = 1;
-  const steps = stages.map(({ count, percent = 0, seconds, judged }) => {
+  const steps = stages.map(({ count, percent = 0, seconds, judged }, index) => {
+    if (isProtectedWrite(rollout)) return { name: index ? t.secondTest : t.canaryTest, millis: seconds * 1000, judged };
     // A stage never has fewer instances than the one before it.
     reached = Math.min(targets, Math.max(reached, count || Math.floor((targets * percent) / 100)));
     const share = targets > 0 ? `${percent}% · ${t.instanceCount(reached)}` : t.percentOfInstances(percent);

@@ -20,9 +20,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "CanaryTraces",
         mixinStandardHelpOptions = true,
-        footer = "%nThe files have requests, in the format of BakeTraces.")
+        footer = "%nThe files have requests, in the format of BakeTraces. If a sixth field names their client, they all go to one instance.")
 public final class CanaryTraces implements Callable<Integer> {
-    // The previous stage has ended by then.
+    // The previous write has usually ended by then. Otherwise this one is left out.
     private static final int EVERY_MINUTES_MIN = 4;
 
     @Spec
@@ -54,8 +54,8 @@ public final class CanaryTraces implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--every must be at least " + EVERY_MINUTES_MIN);
         if (instances < 2) throw new ParameterException(spec.commandLine(), "--instances must be at least 2");
         PrintWriter out = spec.commandLine().getOut();
-        out.println("| trace | writes | no stage | passed | not judged | rolled back | median stage | longest stage |");
-        out.println("|---|---:|---:|---:|---:|---:|---:|---:|");
+        out.println("| trace | writes | no stage | passed | not judged | rolled back | failed a test | median wait | longest wait |");
+        out.println("|---|---:|---:|---:|---:|---:|---:|---:|---:|");
         for (Path file : files) out.println("| " + file.getFileName() + " | " + measure(file) + " |");
         return 0;
     }
@@ -68,15 +68,15 @@ public final class CanaryTraces implements Callable<Integer> {
         List<ReplayedFleet.Ending> endings = new ArrayList<>();
         int writes = 0;
         for (long step = trace.firstStep(); step <= trace.lastStep(); step++) {
-            if (!trace.hasWrite(step, everyMinutes)) continue;
+            if (!trace.hasWrite(step, everyMinutes) || step < fleet.step()) continue;
             writes++;
             if (step - fleet.step() > ReplayedFleet.HISTORY_STEPS)
                 fleet = new ReplayedFleet(trace, instances, step - ReplayedFleet.HISTORY_STEPS, random);
             fleet.advanceTo(step);
             if (!fleet.allowsStage()) continue;
-            ReplayedFleet.Ending ending = fleet.runStage();
+            ReplayedFleet.Ending ending = fleet.runWrite();
             endings.add(ending);
-            if (reasons && ending.decision().result() == Result.FAILED)
+            if (reasons && !ending.isReleased())
                 spec.commandLine()
                         .getErr()
                         .println(file.getFileName() + " " + step * RecordedTrace.STEP_SECONDS + ": "
@@ -90,16 +90,17 @@ public final class CanaryTraces implements Callable<Integer> {
                 .mapToLong(ReplayedFleet.Ending::seconds)
                 .sorted()
                 .toArray();
-        long failed = count(endings, Result.FAILED);
+        long failed = endings.stream().filter(each -> !each.isReleased()).count();
         return String.format(
                 Locale.ROOT,
-                "%d | %d | %d | %d | %d (%.2f%%) | %s",
+                "%d | %d | %d | %d | %d (%.2f%%) | %d | %s",
                 writes,
                 writes - endings.size(),
                 count(endings, Result.PASSED),
                 count(endings, Result.NOT_JUDGED),
                 failed,
-                100.0 * failed / Math.max(1, writes),
+                100.0 * failed / Math.max(1, endings.size()),
+                endings.stream().filter(ReplayedFleet.Ending::hasFailedATest).count(),
                 seconds.length == 0
                         ? " | "
                         : seconds[seconds.length / 2] + " s | " + seconds[seconds.length - 1] + " s");

@@ -1,5 +1,7 @@
 package dev.attune.bench;
 
+import java.util.HashMap;
+import java.util.Map;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
 import dev.attune.health.work.WorkOutcome;
@@ -28,9 +30,14 @@ final class RecordedTrace {
 
     private final NavigableMap<Long, List<Requests>> requests = new TreeMap<>();
     private final NavigableMap<Long, List<String>> errors = new TreeMap<>();
+    private final Map<String, Integer> clients = new HashMap<>();
 
-    /** One line of a trace: equal requests, each with this duration. */
-    record Requests(String route, String status, double seconds, double count) {
+    /**
+     * One line of a trace: equal requests, each with this duration.
+     *
+     * @param client its number in the order of appearance; -1 if it is unknown
+     */
+    record Requests(String route, String status, double seconds, double count, int client) {
         WorkOutcome toOutcome() {
             return status.equals("499") ? WorkOutcome.ABANDONED : WorkOutcome.ofHttpStatus(status);
         }
@@ -70,17 +77,18 @@ final class RecordedTrace {
     }
 
     private void add(String[] fields) {
-        if (fields.length != 2 && fields.length != 4 && fields.length != 5)
-            throw new IllegalArgumentException("expected 2, 4 or 5 fields between tabs, but found " + fields.length);
+        if (fields.length != 2 && (fields.length < 4 || fields.length > 6))
+            throw new IllegalArgumentException("expected 2, 4, 5 or 6 fields between tabs, but found " + fields.length);
         long step = (long) (parse("second", fields[0]) / STEP_SECONDS);
         if (fields.length == 2) {
             errors.computeIfAbsent(step, absent -> new ArrayList<>()).add(fields[1]);
             return;
         }
         if (!fields[2].matches("[1-5]\\d\\d")) throw new IllegalArgumentException("not an HTTP status: " + fields[2]);
-        double count = fields.length == 5 ? parse("count", fields[4]) : 1;
+        double count = fields.length >= 5 ? parse("count", fields[4]) : 1;
+        int client = fields.length == 6 ? clients.computeIfAbsent(fields[5], absent -> clients.size()) : -1;
         requests.computeIfAbsent(step, absent -> new ArrayList<>(2))
-                .add(new Requests(fields[1].intern(), fields[2].intern(), parse("duration", fields[3]), count));
+                .add(new Requests(fields[1].intern(), fields[2].intern(), parse("duration", fields[3]), count, client));
     }
 
     private static double parse(String name, String text) {

@@ -1,5 +1,12 @@
 package dev.attune.bench;
 
+import dev.attune.health.canary.CanaryJudge.Result;
+import dev.attune.health.canary.CanaryJudge.Decision;
+import dev.attune.health.canary.Workload;
+import java.util.function.Supplier;
+import java.util.Comparator;
+import java.util.Collections;
+import java.util.ArrayList;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.CanaryRule;
 import dev.attune.health.canary.Visibility;
@@ -31,11 +38,12 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Instances that share the requests of a trace at random, and the leader's metrics of them, in virtual time. Not thread-safe. */
+/** Instances that share the requests of a trace, by their clients or at random, and the leader's metrics of them, in virtual time. Not thread-safe. */
 final class ReplayedFleet {
     /** The guards and the bake time's rule read at most an hour of history. */
     static final int HISTORY_STEPS = 360;
 
+    private static final int REPLACEMENTS_MAX = 2;
     private static final String APPLICATION = "recorded";
     private static final String METRIC = "http_server_requests_seconds";
     private static final Steps STEPS = Steps.DEFAULT;
@@ -50,8 +58,12 @@ final class ReplayedFleet {
     private final SplittableRandom random;
     private final TrafficLog log;
 
-    /** The decision of a canary stage, and how long the writer has waited for it. */
-    record Ending(CanaryJudge.Decision decision, long seconds) {}
+    /** The last decision on a write, and how long the writer has waited for it. */
+    record Ending(Decision decision, boolean hasFailedATest, long seconds) {
+        boolean isReleased() {
+            return decision.result() == Result.PASSED || decision.result() == Result.NOT_JUDGED;
+        }
+    }
 
     private record Source(String instance, String route, String status) {}
 
@@ -78,39 +90,67 @@ final class ReplayedFleet {
         return Visibility.of(log) == Visibility.CANARY;
     }
 
-    /** Runs the stage of a write that changes nothing, on a random instance. */
-    Ending runStage() {
-        String canary = instances.get(random.nextInt(instances.size()));
-        SortedMap<String, ComparisonSide> sides = new TreeMap<>();
-        for (String each : instances)
-            sides.put(each, each.equals(canary) ? ComparisonSide.CANARY : ComparisonSide.BASELINE);
-        store.compare(sides);
+    /** Runs the tests of a write that changes nothing. */
+    Ending runWrite() {
         long first = log.step();
-        TrafficHistory before = analyze(sides, first).readFleetHistory();
-        CanaryJudge judge = new CanaryJudge(log, log.step());
+        List<String> candidates = new ArrayList<>(instances);
+        Collections.rotate(candidates, random.nextInt(instances.size()));
+        List<String> tested = new ArrayList<>();
+        TrafficHistory before = analyze(listSides(""), first, first).readFleetHistory();
+        CanaryJudge judge = new CanaryJudge(log, first);
+        int failures = 0;
         while (true) {
-            int steps = (int) (log.step() - first);
-            var evidence = new StageEvidence(
-                    List.of(), new StageEvidence.Canaries(1, 1, 0, 0), List.of(), STEPS.times(steps), "");
-            CanaryJudge.Decision decision = judge.decide(
-                    analyze(sides, first)
-                            .review(EVALUATOR, guards, evidence, Map.of(), before, CanaryCondition.UNKNOWN),
-                    log,
-                    new CanaryJudge.Stage(Set.of(canary), first, true, steps >= CanaryRule.DEADLINE_STEPS, false));
-            if (decision.result() != CanaryJudge.Result.WAITING) {
-                store.compare(Map.of());
-                return new Ending(decision, STEPS.times(steps) / 1_000);
-            }
-            advance();
+            Set<String> busy = Workload.listBusy(log);
+            String canary = Collections.min(
+                    candidates, Comparator.comparing((String each) -> !busy.contains(each)).thenComparing(tested::contains));
+            boolean mayReplace = tested.size() - failures < REPLACEMENTS_MAX;
+            tested.add(canary);
+            Decision decision = runTest(judge, canary, before, first, mayReplace);
+            if (decision.result() == Result.DOUBT) failures++;
+            long withdrawn = log.step();
+            if (decision.result() == Result.IDLE || (decision.result() == Result.DOUBT && failures == 1))
+                decision = await(() -> judge.awaitRecovery(log, withdrawn, tested));
+            if (decision.result() != Result.WELL)
+                return new Ending(decision, failures > 0, STEPS.times((int) (log.step() - first)) / 1_000);
         }
     }
 
-    private StageAnalysis analyze(SortedMap<String, ComparisonSide> sides, long changedStep) {
-        long changedMillis = changedStep * STEPS.millis();
+    private Decision runTest(CanaryJudge judge, String canary, TrafficHistory before, long first, boolean mayReplace) {
+        SortedMap<String, ComparisonSide> sides = listSides(canary);
+        store.compare(sides);
+        long changed = log.step();
+        Decision decision = await(() -> {
+            int steps = (int) (log.step() - changed);
+            var evidence = new StageEvidence(
+                    List.of(), new StageEvidence.Canaries(1, 1, 0, 0), List.of(), STEPS.times(steps), "");
+            return judge.decide(
+                    analyze(sides, first, changed)
+                            .review(EVALUATOR, guards, evidence, Map.of(), before, CanaryCondition.UNKNOWN),
+                    log,
+                    new CanaryJudge.Stage(Set.of(canary), changed, true, steps >= CanaryRule.DEADLINE_STEPS, mayReplace));
+        });
+        store.compare(Map.of());
+        return decision;
+    }
+
+    private Decision await(Supplier<Decision> check) {
+        Decision decision = check.get();
+        for (; decision.result() == Result.WAITING; decision = check.get()) advance();
+        return decision;
+    }
+
+    private SortedMap<String, ComparisonSide> listSides(String canary) {
+        SortedMap<String, ComparisonSide> sides = new TreeMap<>();
+        for (String each : instances)
+            sides.put(each, each.equals(canary) ? ComparisonSide.CANARY : ComparisonSide.BASELINE);
+        return sides;
+    }
+
+    private StageAnalysis analyze(SortedMap<String, ComparisonSide> sides, long firstStep, long changedStep) {
         return new StageAnalysis(
                 store,
                 new ConnectedInstances(sides),
-                new StageReadings.Change(changedMillis, changedMillis),
+                new StageReadings.Change(firstStep * STEPS.millis(), changedStep * STEPS.millis()),
                 Disturbances.NONE,
                 log.step() * STEPS.millis());
     }
@@ -118,8 +158,10 @@ final class ReplayedFleet {
     private void advance() {
         long step = log.step();
         for (RecordedTrace.Requests each : trace.listRequests(step)) {
+            boolean isSticky = each.client() >= 0;
             for (long i = Math.round(each.count()); i > 0; i--) {
-                var source = new Source(instances.get(random.nextInt(instances.size())), each.route(), each.status());
+                int instance = isSticky ? each.client() % instances.size() : random.nextInt(instances.size());
+                var source = new Source(instances.get(instance), each.route(), each.status());
                 timers.computeIfAbsent(source, RequestTimer::new).record(each.seconds(), step);
             }
         }

@@ -22,12 +22,12 @@ class CanaryTracesTest {
     @Test
     void busyService_passesIn90Seconds() throws IOException {
         assertThat(run(record(second -> "/a\t200\t0.01\t600"), 0))
-                .contains("| 2 | 0 | 2 | 0 | 0 (0.00%) | 90 s | 90 s |");
+                .contains("| 2 | 0 | 2 | 0 | 0 (0.00%) | 0 | 90 s | 90 s |");
     }
 
     @Test
     void quietService_getsNoStage() throws IOException {
-        assertThat(run(record(second -> "/a\t200\t0.01\t1"), 0)).contains("| 2 | 2 | 0 | 0 | 0 (0.00%) |  |  |");
+        assertThat(run(record(second -> "/a\t200\t0.01\t1"), 0)).contains("| 2 | 2 | 0 | 0 | 0 (0.00%) | 0 |  |  |");
     }
 
     @Test
@@ -35,6 +35,11 @@ class CanaryTracesTest {
         String trace = record(second -> "/a\t" + (second >= 16 * 60 ? 500 : 200) + "\t0.01\t600");
 
         assertThat(run(trace, 0, "--reasons")).contains("| 2 | 0 | 1 | 0 | 1 (50.00%) |", "trace.tsv 960: ");
+    }
+
+    @Test
+    void requestsOfOneClient_allReachTheCanary() throws IOException {
+        assertThat(run(record(second -> "/a\t200\t0.01\t600\tann"), 0)).contains("| 0 (0.00%) | 0 | 90 s | 90 s |");
     }
 
     @Test

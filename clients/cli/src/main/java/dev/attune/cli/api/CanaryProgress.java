@@ -23,6 +23,7 @@ final class CanaryProgress {
     private long stageNanos;
     private long reminders;
     private long shownStep;
+    private long withdrawnStep;
 
     CanaryProgress(ApiClient client, ApiPath path, Consumer<String> messages) {
         this.client = client;
@@ -48,11 +49,15 @@ final class CanaryProgress {
         RolloutInfo info = rollout.info();
         long planned = Math.round(ApiValues.orEmpty(info.plan().stages()).get(0).seconds());
         if (info.progress().step() != shownStep) {
+            if (ProtectedWrites.isWithdrawn(info.progress().reason())) {
+                showWithdrawal(info.progress());
+                return;
+            }
             if (!Objects.requireNonNullElse(rollout.states(), Map.of()).containsKey("APPLIED")) return;
             shownStep = info.progress().step();
             stageNanos = System.nanoTime();
             reminders = 0;
-            messages.accept("testing on the canary " + listCanaries() + " for about " + planned + " s (rollout "
+            messages.accept((info.progress().stage() > 1 ? "second test: " : "") + "testing on the canary " + listCanaries() + " for about " + planned + " s (rollout "
                     + info.number() + ")");
         }
         long due = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - stageNanos) / REMINDER_SECONDS;
@@ -62,6 +67,13 @@ final class CanaryProgress {
         if (left > 0) messages.accept("about " + left + " s left");
         else if (left < 0 && planned + left > 0)
             messages.accept("no verdict yet; at most " + (planned + left) + " s left");
+    }
+
+    private void showWithdrawal(RolloutInfo.Progress progress) {
+        if (withdrawnStep == progress.step()) return;
+        withdrawnStep = progress.step();
+        messages.accept(SafeText.line(progress.reason()));
+        messages.accept("no instance has the value now; waiting up to 5 minutes until all are well for another test");
     }
 
     private String listCanaries() {

@@ -80,6 +80,8 @@ final class WriteRound {
                     for (Violation found : own)
                         violations.add(new Violation(found.kind(), each.getKey() + ": " + found.detail()));
                 }
+                if (plan.environments().protectedCount() > 0)
+                    say(load.countSecondTests() + " protected writes had a failed first test");
             }
         } catch (TimeoutException | ExecutionException | IllegalStateException e) {
             violations.add(new Violation(Violation.Kind.UNDECIDED, "the round did not finish: " + e));

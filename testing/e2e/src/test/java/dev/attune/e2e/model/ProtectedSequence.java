@@ -2,6 +2,7 @@ package dev.attune.e2e.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.rollout.record.VerdictCause;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.http.Json;
@@ -38,8 +39,18 @@ final class ProtectedSequence {
     private boolean overloaded;
     private int lastValue = 1;
 
-    /** A write that is on its canary. */
-    private record Stage(ProtectedFile file, String key, String value, long rollout, long release) {}
+    /** A write that is on its canary, or between two tests. */
+    private record Stage(ProtectedFile file, String key, String value, long rollout, long release, Test test) {
+        Stage in(Test next) {
+            return new Stage(file, key, value, rollout, release, next);
+        }
+    }
+
+    private enum Test {
+        FIRST,
+        WITHDRAWN,
+        SECOND
+    }
 
     /** A release that was current. */
     private record Version(ProtectedFile file, long release, Map<String, String> values) {}
@@ -85,7 +96,8 @@ final class ProtectedSequence {
         else if (percent < 57) repair(file, key, value, "?strategy=immediate");
         else if (percent < 62) writeChecked(file, key, value);
         else if (percent < 68) rollBack(versions.get(random.nextInt(versions.size())));
-        else if (percent < 82) judge(file.app, Judgement.PASSED);
+        else if (percent < 78) judge(file.app, Judgement.PASSED);
+        else if (percent < 88) doubt(file.app);
         else if (percent < 93) judge(file.app, Judgement.FAILED);
         else if (percent < 95) passDeadline();
         else if (percent < 97) tune();
@@ -120,7 +132,8 @@ final class ProtectedSequence {
                         key,
                         value,
                         rollout.path("number").asLong(),
-                        rollout.at("/files/0/after").asLong()));
+                        rollout.at("/files/0/after").asLong(),
+                        Test.FIRST));
         events.accept("staged");
     }
 
@@ -180,6 +193,12 @@ final class ProtectedSequence {
         Stage stage = stages.get(app);
         if (stage == null) return;
         script.add(judgement + " " + app);
+        if (stage.test == Test.WITHDRAWN && judgement == Judgement.PASSED) {
+            say(stage, Judgement.UNDECIDED, VerdictCause.WELL);
+            stages.put(app, stage.in(Test.SECOND));
+            events.accept("tested again");
+            return;
+        }
         node.rollouts.judge(InMemoryNode.ENVIRONMENT, stage.rollout, judgement, "the test's verdict");
         node.settle();
         boolean passed = judgement == Judgement.PASSED;
@@ -193,13 +212,32 @@ final class ProtectedSequence {
         events.accept("refused again");
     }
 
-    /** A stage that gets no verdict goes on, and does not pause. */
+    /** The first doubt takes the value back, and the second stops the write. */
+    private void doubt(App app) {
+        Stage stage = stages.get(app);
+        if (stage == null || stage.test == Test.WITHDRAWN) return;
+        script.add("doubt " + app);
+        say(stage, Judgement.FAILED, VerdictCause.DOUBT);
+        if (stage.test == Test.FIRST) stages.put(app, stage.in(Test.WITHDRAWN));
+        else end(stage, Phase.ROLLED_BACK);
+        events.accept("doubted");
+    }
+
+    private void say(Stage stage, Judgement judgement, VerdictCause cause) {
+        node.rollouts.judge(InMemoryNode.ENVIRONMENT, stage.rollout, judgement, cause.encode("in the test"));
+        node.settle();
+        assertThat(ProtectedWrites.isWithdrawn(readRecord(stage).reason()))
+                .as("whether a client sees that the value is withdrawn")
+                .isEqualTo(readRecord(stage).isWithdrawn());
+    }
+
+    /** A stage that gets no verdict does not pause. It goes on, unless a test has failed. */
     private void passDeadline() {
         script.add("deadline");
-        node.millis.addAndGet(Duration.ofMinutes(4).toMillis());
+        node.millis.addAndGet(Duration.ofMinutes(8).toMillis());
         node.settle();
         for (Stage each : List.copyOf(stages.values())) {
-            end(each, Phase.COMMITTED);
+            end(each, each.test == Test.FIRST ? Phase.COMMITTED : Phase.ROLLED_BACK);
             events.accept("timed out");
         }
     }
@@ -249,7 +287,7 @@ final class ProtectedSequence {
         assertThat(others)
                 .as("the instances that do not get %s of %s", valuesOf(file), file)
                 .isEqualTo(
-                        stage == null || stage.file != file
+                        stage == null || stage.file != file || stage.test == Test.WITHDRAWN
                                 ? List.of()
                                 : List.of(with(valuesOf(file), stage.key, stage.value)));
         if (stage != null) assertThat(readRecord(stage).paused()).as("paused").isFalse();

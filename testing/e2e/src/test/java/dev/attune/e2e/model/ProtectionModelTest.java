@@ -38,6 +38,6 @@ class ProtectionModelTest {
         System.out.println(
                 failures.size() + " of " + sequences + " sequences from seed " + first + " failed: " + counts);
         assertThat(failures).isEmpty();
-        assertThat(counts).containsKeys("staged", "waited", "passed", "failed", "merged", "replaced");
+        assertThat(counts).containsKeys("staged", "waited", "passed", "failed", "merged", "replaced", "doubted");
     }
 }

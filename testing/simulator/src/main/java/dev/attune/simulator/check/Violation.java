@@ -91,6 +91,8 @@ public record Violation(Kind kind, String detail) {
         NEVER_ENDED,
         /** The write of a protected environment waited for a person. */
         WRITE_PAUSED,
+        /** A protected write kept its canary after a failed test, or was released without a verdict on the second. */
+        DOUBT_IGNORED,
         /** Two writes of a protected environment were on the canaries of one application at the same time. */
         CANARIES_OVERLAP,
         /** The history of a file contradicts a response (R13). */

@@ -13,6 +13,7 @@ import java.util.Set;
 /** Checks the rollouts that take the writes of one protected environment through a canary. Thread-safe. */
 final class CanaryStages {
     private final Set<String> stagedWrites = new HashSet<>();
+    private final Set<Long> secondTests = new HashSet<>();
     private final Set<Violation> violations = new LinkedHashSet<>();
 
     private static boolean isStage(JsonNode rollout) {
@@ -23,11 +24,27 @@ final class CanaryStages {
     synchronized void observe(JsonNode rollout) {
         if (!isStage(rollout)) return;
         stagedWrites.add(rollout.path("message").asText());
+        if (rollout.path("stage").asInt() > 1) observeSecondTest(rollout);
         if (rollout.path("paused").asBoolean())
             violations.add(new Violation(
                     Violation.Kind.WRITE_PAUSED,
                     describe(rollout) + " waits for a person: "
                             + rollout.path("reason").asText()));
+    }
+
+    private void observeSecondTest(JsonNode rollout) {
+        String reason = rollout.path("reason").asText();
+        secondTests.add(rollout.path("number").asLong());
+        boolean isEarly = reason.startsWith("the first test failed") && rollout.path("states").has("APPLIED");
+        boolean isUnsettled =
+                rollout.path("phase").asText().equals("COMMITTED") && reason.contains("could not judge the release");
+        if (isEarly || isUnsettled)
+            violations.add(new Violation(
+                    Violation.Kind.DOUBT_IGNORED, describe(rollout) + " went on after a failed test: " + reason));
+    }
+
+    synchronized int countSecondTests() {
+        return secondTests.size();
     }
 
     /** Checks the rollouts of one response, which were all read at the same revision. */

@@ -133,6 +133,13 @@ public final class WriteLoad implements StoreAccess, AutoCloseable {
                 .toList();
     }
 
+    /** Returns how many protected writes had a failed first test. */
+    public int countSecondTests() {
+        return environments.stream()
+                .mapToInt(each -> each.log().stages().countSecondTests())
+                .sum();
+    }
+
     @Override
     public void close() throws IOException {
         context.close();

@@ -20,7 +20,7 @@ import { localize } from "../../i18n/server";
 import { t } from "../../i18n/words";
 import { changeStatus, changeTitle } from "../changes/changes";
 import { policyStatus } from "../policies/status";
-import { describeProgress } from "../rollout/stages";
+import { describeProgress, isProtectedWrite } from "../rollout/stages";
 import type { Inventory } from "./inventory";
 
 const NAMES_MAX = 3;
@@ -133,7 +133,7 @@ function listPending({ environments, rejections, changes, rollouts, policies }: 
       action: t.review,
       to: at.change(change.environment, change.id),
     })),
-    ...rollouts.map((rollout) => ({
+    ...rollouts.filter((rollout) => !isProtectedWrite(rollout) || rollout.stage > 1).map((rollout) => ({
       status: rolloutStatus(rollout),
       env: rollout.environment,
       subject: describeFiles(rollout.files),

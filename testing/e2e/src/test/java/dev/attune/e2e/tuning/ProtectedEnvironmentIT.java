@@ -46,6 +46,8 @@ final class ProtectedEnvironmentIT {
     private final Set<String> harmed = ConcurrentHashMap.newKeySet();
     // The applications whose database is down.
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
+    // The applications whose requests fail, whatever their values.
+    private final Set<String> failing = ConcurrentHashMap.newKeySet();
     private final AtomicInteger reports = new AtomicInteger();
     private final ServerCluster cluster;
     private final AttuneClient client;
@@ -92,6 +94,58 @@ final class ProtectedEnvironmentIT {
     }
 
     @Test
+    void outageDuringAGoodWrite_costsItOnlyASecondTest() throws Exception {
+        start("unlucky", 3);
+        String file = awaitBusy("unlucky");
+        var write = attune.runUntilItSays(STAGE, "set", file, "banner", "hello");
+
+        runOutage("unlucky");
+
+        assertThat(write.get().code()).as(write.get().text()).isZero();
+        assertThat(write.get().text()).contains("the first test failed on the canary unlucky/", "second test: ");
+        assertThat(ok("get " + file)).contains("banner=hello");
+    }
+
+    @Test
+    @OnlyInLongRun
+    void lastReleasesCli_getsTheOutcomeOfTheSecondTest(@TempDir Path directory) throws Exception {
+        start("older", 3);
+        String file = awaitBusy("older");
+        try (RunningProcess good = startReleasedCli(directory, 0, "set", file, "banner", "hello")) {
+            await().atMost(Duration.ofMinutes(1)).until(() -> hasArrived(good));
+            runOutage("older");
+            assertThat(good.awaitExit(Duration.ofMinutes(2))).as(good.errors()).isZero();
+        }
+        assertThat(ok("get " + file)).contains("banner=hello");
+
+        try (RunningProcess harmful = startReleasedCli(directory, 1, "set", file, "status", "500")) {
+            assertThat(harmful.awaitExit(Duration.ofMinutes(2))).isNotZero();
+            assertThat(harmful.errors()).contains("was rolled back", "stopped on the canary older/");
+        }
+    }
+
+    /** Lets all instances of an application fail until the value of its write is withdrawn. */
+    private void runOutage(String application) {
+        failing.add(application);
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(ok("rollout list prod -o json"))
+                        .contains("the first test failed on the canary " + application + "/"));
+        failing.remove(application);
+    }
+
+    private RunningProcess startReleasedCli(Path directory, int number, String... arguments) throws IOException {
+        List<Path> released = EarlierVersions.listLibraries();
+        return ProcessLauncher.java(
+                        ProcessLauncher.FAST_START, released.get(released.size() - 1) + "/*", "dev.attune.cli.AttuneCli")
+                .arguments(arguments)
+                .environment("ATTUNE_ENDPOINTS", cluster.endpoints().get(number % 3))
+                .environment("ATTUNE_TOKEN", cluster.token())
+                .environment("HOME", directory.toString())
+                .errors(directory.resolve("writer" + number))
+                .start();
+    }
+
+    @Test
     void twoWriters_takeTurns_andOnlyTheHarmfulOneIsStopped() throws Exception {
         String file = awaitBusy("shared");
         var harmless = attune.runUntilItSays(STAGE, "set", file, "banner", "hello");
@@ -106,21 +160,12 @@ final class ProtectedEnvironmentIT {
     @Test
     @OnlyInLongRun
     void fiveWritesOfTheLastReleasesCli_throughDifferentNodes_keepTheirOrder(@TempDir Path directory) throws Exception {
-        List<Path> released = EarlierVersions.listLibraries();
-        String classPath = released.get(released.size() - 1) + "/*";
         start("queued", 3);
         String file = awaitBusy("queued");
         List<RunningProcess> writers = new ArrayList<>();
         try {
             for (int i = 0; i < 5; i++) {
-                RunningProcess writer = ProcessLauncher.java(
-                                ProcessLauncher.FAST_START, classPath, "dev.attune.cli.AttuneCli")
-                        .arguments("set", file, "banner", "edit" + i)
-                        .environment("ATTUNE_ENDPOINTS", cluster.endpoints().get(i % 3))
-                        .environment("ATTUNE_TOKEN", cluster.token())
-                        .environment("HOME", directory.toString())
-                        .errors(directory.resolve("writer" + i))
-                        .start();
+                RunningProcess writer = startReleasedCli(directory, i, "set", file, "banner", "edit" + i);
                 writers.add(writer);
                 await().atMost(Duration.ofMinutes(1)).until(() -> hasArrived(writer));
             }

@@ -371,7 +371,11 @@ public final class Bake {
         Harm harm = found.harm();
         // An application can recover while one of its many instances does not.
         boolean isOld = !undoHasHelped || !harm.instances().isEmpty();
-        boolean followsUndo = undoStep != NEVER && isOld && !hasCauseBesideUndo(harm, steps);
+        UndoRule rule = UndoRule.of(harm, found.onsetStep, found.isExcused, reference, steps);
+        // A value that only a canary had is taken back during any outage, and says nothing about the other instances.
+        boolean mayRemain =
+                !undoWasOfCanary || rule.isConfined() || !harm.instances().isEmpty();
+        boolean followsUndo = undoStep != NEVER && isOld && mayRemain && !hasCauseBesideUndo(harm, steps);
         Suspects recent = Suspects.select(
                 changes,
                 found.onsetStep,
@@ -390,7 +394,7 @@ public final class Bake {
             suspects.addAll(recent.writes());
         if (suspects.isEmpty() && !followsUndo) return;
         finding = new Finding(harm, List.copyOf(suspects), finding == null ? now : finding.step, followsUndo);
-        undoRule = UndoRule.of(harm, found.onsetStep, found.isExcused, reference, steps);
+        undoRule = rule;
         mayBeIntended = WriteExcuse.INTENDED.mayCover(harm)
                 && new HarmRule(reference, steps)
                         .beyond(WriteExcuse.INTENDED)
@@ -434,7 +438,7 @@ public final class Bake {
             markUndosFailed(finding.harm);
         } else if (isBaking(now) && (undoStep == NEVER || hasWriteSinceUndo())) {
             findHarm(log, steps, deaths, reaction)
-                    .filter(each -> replaces(each, open))
+                    .filter(each -> replaces(each, open, steps))
                     .ifPresent(each -> report(each, now, steps, reaction));
         }
     }
@@ -449,13 +453,19 @@ public final class Bake {
         return false;
     }
 
-    private boolean replaces(Sighting found, Finding open) {
+    private boolean replaces(Sighting found, Finding open, List<Period> steps) {
         boolean hasNewSuspect = changes.entrySet().stream()
                 .anyMatch(each -> each.getValue().worsened()
                         && each.getValue().step() <= found.onsetStep
                         && found.onsetStep < each.getValue().endStep()
                         && !open.suspects.contains(each.getKey()));
+        // Late harm shows first on the former canary, which has had the value longest.
+        boolean hasSpread = undoRule.isConfined()
+                && found.harm.isUndoable()
+                && !UndoRule.of(found.harm, found.onsetStep, found.isExcused, reference, steps)
+                        .isConfined();
         return hasNewSuspect
+                || hasSpread
                 || found.harm.exceeds(open.harm)
                 || (undoRule.isExcused() && !found.isExcused && found.harm.isUndoable());
     }

@@ -18,7 +18,12 @@ record Suspects(List<Long> writes, List<Long> tuningSteps, boolean onlyStepsAreP
      * @param clearsEarlier whether a write after which the harm began within 30 seconds clears those that had run for two minutes by then
      * @param isWidespread whether several instances are harmed, which a write on one canary does not explain
      */
-    static Suspects select(Map<Long, BakedChange> changes, long onset, boolean countsRepairs, boolean clearsEarlier, boolean isWidespread) {
+    static Suspects select(
+            Map<Long, BakedChange> changes,
+            long onset,
+            boolean countsRepairs,
+            boolean clearsEarlier,
+            boolean isWidespread) {
         Map<Long, BakedChange> before = new LinkedHashMap<>(changes);
         before.values().removeIf(each -> each.step() > onset || onset >= each.endStep());
         List<Long> tuningSteps = before.entrySet().stream()
@@ -35,7 +40,10 @@ record Suspects(List<Long> writes, List<Long> tuningSteps, boolean onlyStepsAreP
         }
         boolean hasOtherCause = !tuningSteps.isEmpty()
                 || before.values().stream().anyMatch(each -> each.kind() != BakedChange.Kind.ON_CANARY);
-        if (isWidespread && hasOtherCause) before.values().removeIf(each -> each.kind() == BakedChange.Kind.ON_CANARY);
+        // During an incident, a stage takes its value back, and judges the write itself.
+        if ((isWidespread && hasOtherCause)
+                || changes.values().stream().anyMatch(each -> each.excuse().isRepair()))
+            before.values().removeIf(each -> each.kind() == BakedChange.Kind.ON_CANARY);
         return new Suspects(
                 List.copyOf(before.keySet()), tuningSteps, !tuningSteps.isEmpty() && !hasPrompt(before, onset));
     }

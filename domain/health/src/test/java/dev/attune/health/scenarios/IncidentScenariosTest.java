@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Repairs, excuses and the automatic undo in the simulated shop. {@code -Dattune.runs=N} repeats each scenario, and prints the counts. */
@@ -158,6 +159,12 @@ final class IncidentScenariosTest {
                 harm("clients give up", undone, undone, undone, x -> x.abandon(ALL, ShopSecond.ABANDONED, 0.5, 4)),
                 harm("ten times as slow", undone, undone, none, x -> x.slow(ALL, 10)),
                 harm("slow after 140 s", undone, undone, none, x -> x.when(x.time > 140, () -> x.slow(ALL, 30))),
+                harm(
+                        "slow on one instance first",
+                        undone,
+                        undone,
+                        none,
+                        x -> x.when(x.instance == 0 || x.time > 140, () -> x.slow(ALL, 30))),
                 harm("all get 503", undone, reported, none, x -> x.filter(ALL, 503, 1)),
                 harm("a route gets 503", undone, reported, none, x -> x.answer(ITEM, 503, 1)),
                 harm("all get 403", undone, reported, none, x -> x.filter(ALL, 403, 1)),
@@ -197,6 +204,26 @@ final class IncidentScenariosTest {
         assertThat(repeat(ofWrite, WriteExcuse.INTENDED))
                 .extracting(Outcome::reaction)
                 .containsOnly(intended);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "'', false", ITEM + ", true", ITEM + ", false"})
+    void writeOnACanary_isNotBlamedForAnOutage_norAfterItsRollback(String route, boolean hasRepair) {
+        SimulatedShop shop = new SimulatedShop(
+                new RouteScenario("", 3, x -> x.when(x.time > 20, () -> x.answer(route, 500, 1))),
+                new SimulatedShop.Size(3, 5, 0),
+                new SplittableRandom(SEED));
+        TrafficLog log = shop.writeWithoutCanary(300);
+        Bake bake = new Bake(log, log.step(), null);
+        bake.begin(log, WRITE, log.step(), true);
+        while (shop.seconds() < 700) {
+            if (shop.seconds() == 90 && hasRepair)
+                bake.takeEffect(log, WRITE + 1, log.step(), Bake.DEFAULT_STEPS, false);
+            if (shop.seconds() == 360) bake.rollBack(WRITE, log.step(), Bake.DEFAULT_STEPS);
+            shop.advance();
+            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.PROTECT);
+            assertThat(bake.finding()).isEmpty();
+        }
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.services.autopilot.TrafficSurvey;
 import java.nio.file.Path;
@@ -94,6 +95,22 @@ class IncidentWritesModelTest {
         endStage(1, passes ? Judgement.PASSED : Judgement.FAILED);
         assertThat(readValues(SHOP, "a")).containsOnly(passes ? "1" : "0");
         assertThat(readValues(SHOP, "b")).containsOnly("2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b"})
+    void repair_getsPastAWriteThatWaitsForItsSecondTest(String key) {
+        set("ann", SHOP, "a", 1).requireSuccess();
+        node.rollouts.judge(InMemoryNode.ENVIRONMENT, 1, Judgement.UNDECIDED, VerdictCause.DOUBT.encode("errors"));
+        node.settle();
+        assertThat(readRollout(1).isWithdrawn()).isTrue();
+        fail("shop", false);
+
+        set("bob", SHOP, key, 2).requireSuccess();
+
+        assertThat(readValues(SHOP, key)).containsOnly("2");
+        assertThat(readValues(SHOP, "a")).doesNotContain("1");
+        assertThat(readRollout(1).phase()).isEqualTo(key.equals("a") ? Phase.ROLLED_BACK : Phase.STAGE);
     }
 
     @Test

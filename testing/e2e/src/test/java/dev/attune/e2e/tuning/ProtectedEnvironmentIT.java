@@ -46,8 +46,6 @@ final class ProtectedEnvironmentIT {
     private final Set<String> harmed = ConcurrentHashMap.newKeySet();
     // The applications whose database is down.
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
-    // The applications whose requests fail, whatever their values.
-    private final Set<String> failing = ConcurrentHashMap.newKeySet();
     private final AtomicInteger reports = new AtomicInteger();
     private final ServerCluster cluster;
     private final AttuneClient client;

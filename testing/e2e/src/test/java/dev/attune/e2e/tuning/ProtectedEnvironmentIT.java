@@ -131,7 +131,7 @@ final class ProtectedEnvironmentIT {
         failing.remove(application);
     }
 
-    private RunningProcess startReleasedCli(Path directory, int number, String... arguments) throws IOException, InterruptedException {
+    private RunningProcess startReleasedCli(Path directory, int number, String... arguments) throws Exception {
         List<Path> released = EarlierVersions.listLibraries();
         return ProcessLauncher.java(
                         ProcessLauncher.FAST_START, released.get(released.size() - 1) + "/*", "dev.attune.cli.AttuneCli")

@@ -37,13 +37,11 @@ public final class Bake {
     // In the order in which they began.
     private final Map<Long, BakedChange> changes = new LinkedHashMap<>();
     private final Map<Long, BakeVerdict> verdicts = new LinkedHashMap<>();
+    private final ExcusedEffects effects = new ExcusedEffects();
     private final @Nullable ReferenceSummary stored;
     private Reference reference;
     private @Nullable Finding finding;
     private UndoRule undoRule = UndoRule.ONLY_SURE;
-    // The harm that a write was meant to have. It outlasts that write's time, so that a later write is not blamed for
-    // it.
-    private @Nullable Harm intendedEffect;
     private boolean mayBeIntended;
     private boolean hasRecovered;
     private boolean hadRepair;
@@ -59,9 +57,6 @@ public final class Bake {
     // The reference already shows the effect of earlier writes.
     private long comparableFromStep = Long.MIN_VALUE;
     private long checkedStep;
-
-    /** @param isExcused whether an excuse covers all of the harm */
-    private record Sighting(Harm harm, long onsetStep, boolean isExcused) {}
 
     /** What the environment does about harm. */
     public enum Reaction {
@@ -188,7 +183,7 @@ public final class Bake {
 
     private void replaceReference(TrafficLog log, long step) {
         reference = readReference(log, step);
-        intendedEffect = null;
+        effects.forget();
         hadRepair = false;
     }
 
@@ -300,34 +295,27 @@ public final class Bake {
                         && (hasOpenWrite || each.kind() != Kind.TUNING_STEP));
     }
 
-    /** Returns the harm to report. What an excuse covers must not hide what it does not cover, so the rule then looks again. */
+    /** Returns the harm to report. */
     private Optional<Sighting> findHarm(TrafficLog log, List<Period> steps, Deaths deaths, Reaction reaction) {
-        long last = log.step() - 1;
-        if (deaths.harm != null) return Optional.of(new Sighting(deaths.harm, last, false));
-        HarmRule rule = new HarmRule(reference, steps);
-        HarmRule.Found any = apply(rule, log, steps).orElse(null);
-        if (any == null) return Optional.empty();
-        long onset = last - any.stepsSinceOnset();
-        WriteExcuse excuse = findExcuse(any.harm(), onset, reaction);
-        if (excuse == WriteExcuse.NONE) return Optional.of(new Sighting(any.harm(), onset, false));
-        HarmRule.Found rest = rule.beyond(excuse).find(log.errors()).orElse(null);
-        if (rest != null && (excuse.isIntended() || rest.harm().isUndoable()))
-            return Optional.of(new Sighting(rest.harm(), last - rest.stepsSinceOnset(), false));
-        log.acceptPresent();
-        if (!excuse.isIntended()) return Optional.of(new Sighting(any.harm(), onset, excuse.mayCover(any.harm())));
-        intendedEffect = any.harm();
-        return Optional.empty();
+        return findEffect(log, steps, deaths, reaction)
+                .filter(each -> !each.excuse().isIntended());
     }
 
-    private WriteExcuse findExcuse(Harm harm, long onset, Reaction reaction) {
-        if (!harm.instances().isEmpty()) return WriteExcuse.NONE;
-        if (intendedEffect != null && !harm.exceeds(intendedEffect)) return WriteExcuse.INTENDED;
-        List<WriteExcuse> excuses =
-                Suspects.select(changes, onset, true, clearsEarlier(harm, reaction), false).writes().stream()
-                        .map(each -> Objects.requireNonNull(changes.get(each)).excuse())
-                        .toList();
-        if (excuses.stream().anyMatch(WriteExcuse::isIntended)) return WriteExcuse.INTENDED;
-        return excuses.contains(WriteExcuse.SWITCH_OFF) ? WriteExcuse.SWITCH_OFF : WriteExcuse.NONE;
+    private Optional<Sighting> findEffect(TrafficLog log, List<Period> steps, Deaths deaths, Reaction reaction) {
+        long last = log.step() - 1;
+        if (deaths.harm != null) return Optional.of(new Sighting(deaths.harm, last, WriteExcuse.NONE));
+        HarmRule rule = new HarmRule(reference, steps);
+        return apply(rule, log, steps)
+                .map(found -> Sighting.of(found, last))
+                .map(found -> effects.examine(found, listExcuses(found, reaction), rule, log));
+    }
+
+    private List<WriteExcuse> listExcuses(Sighting found, Reaction reaction) {
+        return Suspects.select(changes, found.onsetStep(), true, clearsEarlier(found.harm(), reaction), false)
+                .writes()
+                .stream()
+                .map(each -> Objects.requireNonNull(changes.get(each)).excuse())
+                .toList();
     }
 
     private static boolean clearsEarlier(Harm harm, Reaction reaction) {
@@ -371,14 +359,14 @@ public final class Bake {
         Harm harm = found.harm();
         // An application can recover while one of its many instances does not.
         boolean isOld = !undoHasHelped || !harm.instances().isEmpty();
-        UndoRule rule = UndoRule.of(harm, found.onsetStep, found.isExcused, reference, steps);
+        UndoRule rule = UndoRule.of(found, reference, steps);
         // A value that only a canary had is taken back during any outage, and says nothing about the other instances.
         boolean mayRemain =
                 !undoWasOfCanary || rule.isConfined() || !harm.instances().isEmpty();
         boolean followsUndo = undoStep != NEVER && isOld && mayRemain && !hasCauseBesideUndo(harm, steps);
         Suspects recent = Suspects.select(
                 changes,
-                found.onsetStep,
+                found.onsetStep(),
                 harm.symptom() == Symptom.DIES,
                 clearsEarlier(harm, reaction),
                 RecoveryRule.isWidespread(harm, steps));
@@ -445,29 +433,26 @@ public final class Bake {
 
     /** Returns whether somebody has declared the harm of the open finding as intended. */
     private boolean isNowIntended(TrafficLog log, List<Period> steps, Deaths deaths, Reaction reaction) {
-        if (changes.values().stream().noneMatch(each -> each.excuse().isIntended())) return false;
-        Harm before = intendedEffect;
-        intendedEffect = null;
-        if (findHarm(log, steps, deaths, reaction).isEmpty() && intendedEffect != null) return true;
-        intendedEffect = before;
-        return false;
+        return changes.values().stream().anyMatch(each -> each.excuse().isIntended())
+                && findEffect(log, steps, deaths, reaction)
+                        .filter(each -> each.excuse().isIntended())
+                        .isPresent();
     }
 
     private boolean replaces(Sighting found, Finding open, List<Period> steps) {
         boolean hasNewSuspect = changes.entrySet().stream()
                 .anyMatch(each -> each.getValue().worsened()
-                        && each.getValue().step() <= found.onsetStep
-                        && found.onsetStep < each.getValue().endStep()
+                        && each.getValue().step() <= found.onsetStep()
+                        && found.onsetStep() < each.getValue().endStep()
                         && !open.suspects.contains(each.getKey()));
         // Late harm shows first on the former canary, which has had the value longest.
         boolean hasSpread = undoRule.isConfined()
-                && found.harm.isUndoable()
-                && !UndoRule.of(found.harm, found.onsetStep, found.isExcused, reference, steps)
-                        .isConfined();
+                && found.harm().isUndoable()
+                && !UndoRule.of(found, reference, steps).isConfined();
         return hasNewSuspect
                 || hasSpread
-                || found.harm.exceeds(open.harm)
-                || (undoRule.isExcused() && !found.isExcused && found.harm.isUndoable());
+                || found.harm().exceeds(open.harm)
+                || (undoRule.isExcused() && !found.isExcused() && found.harm().isUndoable());
     }
 
     private void markUndosFailed(Harm harm) {
@@ -498,12 +483,7 @@ public final class Bake {
                     : new QuietResult(reference, Period.takeNewest(steps, HarmRule.LASTING_STEPS), log)
                             .decide()
                             .withRemark("the application was failing before the write");
-        BakeVerdict quiet = new QuietResult(reference, steps, log).decide();
-        if (intendedEffect == null) return quiet;
-        String effect = "as intended, " + intendedEffect.describe();
-        return quiet.result() == BakeVerdict.Result.NO_HARM_SEEN
-                ? quiet.withRemark(effect)
-                : BakeVerdict.notJudged(effect);
+        return effects.explain(new QuietResult(reference, steps, log).decide());
     }
 
     /** Returns what the writes are compared with, for the next leader. */

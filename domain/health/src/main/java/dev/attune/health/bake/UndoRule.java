@@ -26,12 +26,12 @@ record UndoRule(long onsetStep, boolean isExcused, boolean isConfined, boolean i
     private static final int ONSET_STEPS_MAX = 18;
 
     /** @param steps those in which the harm was found */
-    static UndoRule of(Harm harm, long onsetStep, boolean isExcused, Reference reference, List<Period> steps) {
+    static UndoRule of(Sighting found, Reference reference, List<Period> steps) {
         Period now = Period.sumNewest(steps, HarmRule.LASTING_STEPS);
         return new UndoRule(
-                onsetStep,
-                isExcused,
-                HarmSpread.isConfined(harm, now, reference.usual()),
+                found.onsetStep(),
+                found.isExcused(),
+                HarmSpread.isConfined(found.harm(), now, reference.usual()),
                 reference.readProgress(Period.sumNewest(steps, TrafficLog.MINUTE_STEPS)) == WorkProgress.IDLE,
                 reference.knowsLatest() && !new HarmRule(reference, steps).showsSymptom(reference.latest()));
     }

@@ -4,6 +4,7 @@ import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.http.RequestWarnings;
 import dev.attune.services.audit.Audit;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 
 /**
@@ -18,10 +19,10 @@ public record IncidentRepair(SortedMap<String, String> incidents) {
     /** Returns the write with its audit record, and tells its author. */
     PreparedWrite mark(PreparedWrite write, Audit audit) {
         if (write.writes().listMoves().isEmpty()) return write;
-        String first = incidents.firstKey();
-        RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + first
+        Map.Entry<String, String> first = incidents.entrySet().iterator().next();
+        RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + first.getKey()
                 + " is already failing, so the write goes out at once and is not undone automatically: "
-                + incidents.get(first));
+                + first.getValue());
         List<String> applications = incidents.keySet().stream()
                 .map(each -> write.plan().environment() + "/" + each)
                 .toList();
@@ -29,7 +30,7 @@ public record IncidentRepair(SortedMap<String, String> incidents) {
                 .with(
                         List.of(),
                         audit.recordTargets(
-                                write.plan().metadata().author(), AUDIT_ACTION, applications, incidents.get(first)));
+                                write.plan().metadata().author(), AUDIT_ACTION, applications, first.getValue()));
         return new PreparedWrite(write.plan(), writes, write.statusWithoutVote(), write.committer());
     }
 }

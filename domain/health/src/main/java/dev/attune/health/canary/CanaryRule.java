@@ -91,7 +91,7 @@ public final class CanaryRule {
     Optional<Harm> findOnOthers() {
         int length = reference.stepsPerReport();
         int reports = length == 1 ? LASTING_REPORTS : PROMPT_REPORTS;
-        if (others.isEmpty() || !reference.coversAnyKind() || steps.size() < reports * length) return Optional.empty();
+        if (others.isEmpty() || reference.usual().sumKinds().done() < HarmRule.REQUESTS_MIN || steps.size() < reports * length) return Optional.empty();
         boolean lasts = IntStream.range(0, reports)
                 .mapToObj(i -> Period.sumNewest(steps.subList(0, steps.size() - i * length), length))
                 .allMatch(each -> findOnOthers(each).isPresent());

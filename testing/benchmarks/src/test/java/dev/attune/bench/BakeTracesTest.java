@@ -43,7 +43,7 @@ class BakeTracesTest {
 
     @Test
     void bad_input_is_named() throws IOException {
-        assertThat(run("1\t/a\t200\t0\n2 /a 200 0", 2)).contains("trace.tsv: line 2: expected 2, 4 or 5 fields");
+        assertThat(run("1\t/a\t200\t0\n2 /a 200 0", 2)).contains("trace.tsv: line 2: expected 2, 4, 5 or 6 fields");
         assertThat(run("1\t/a\tOK\t0", 2)).contains("line 1: not an HTTP status: OK");
         assertThat(run("1\t/a\t200\t-1", 2)).contains("line 1: the duration must be a number from 0 on: -1");
         assertThat(run("1\t/a\t200\t0\n2\tfailed", 2)).contains("expected either requests or error lines");

@@ -2,7 +2,7 @@ package dev.attune.bench;
 
 import dev.attune.health.canary.CanaryJudge.Result;
 import dev.attune.health.canary.CanaryJudge.Decision;
-import dev.attune.health.canary.Workload;
+import dev.attune.health.canary.CanaryCandidates;
 import java.util.function.Supplier;
 import java.util.Comparator;
 import java.util.Collections;
@@ -100,7 +100,7 @@ final class ReplayedFleet {
         CanaryJudge judge = new CanaryJudge(log, first);
         int failures = 0;
         while (true) {
-            Set<String> busy = Workload.listBusy(log);
+            Set<String> busy = CanaryCandidates.listBusy(log);
             String canary = Collections.min(
                     candidates, Comparator.comparing((String each) -> !busy.contains(each)).thenComparing(tested::contains));
             boolean mayReplace = tested.size() - failures < REPLACEMENTS_MAX;

@@ -175,7 +175,7 @@ public final class CanaryRule {
                 || !hasNoWork()
                 // Work that was there before the value may hang now.
                 || (countWork(reference.latest()) > 0 && !(isIdle() && reference.usual().total().all() > 0))) return false;
-        Set<String> busy = Workload.listBusy(log);
+        Set<String> busy = CanaryCandidates.listBusy(log);
         return !busy.isEmpty()
                 && Collections.disjoint(busy, canaries)
                 && all.limitTo(busy).sumKinds().all() / busy.size() / steps.size() * STAGE_STEPS >= HarmRule.REQUESTS_MIN;

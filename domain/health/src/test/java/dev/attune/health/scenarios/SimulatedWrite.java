@@ -5,7 +5,7 @@ import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.CanaryJudge.Decision;
 import dev.attune.health.canary.CanaryJudge.Result;
 import dev.attune.health.canary.CanaryRule;
-import dev.attune.health.canary.Workload;
+import dev.attune.health.canary.CanaryCandidates;
 import dev.attune.health.work.TrafficLog;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,7 +52,7 @@ final class SimulatedWrite {
     }
 
     private Decision test(long changedStep, int delaySeconds) {
-        Set<String> busy = Workload.listBusy(log);
+        Set<String> busy = CanaryCandidates.listBusy(log);
         String canary = IntStream.range(0, shop.countInstances())
                 .mapToObj(i -> "i" + i)
                 .min(Comparator.comparing((String each) -> !busy.contains(each)).thenComparing(tested::contains))

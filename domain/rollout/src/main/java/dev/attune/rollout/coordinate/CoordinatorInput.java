@@ -82,7 +82,7 @@ public record CoordinatorInput(
         absentMillis = Collections.unmodifiableMap(new TreeMap<>(absentMillis));
         files = List.copyOf(files);
         replacing = Collections.unmodifiableSortedSet(new TreeSet<>(replacing));
-        busy = Set.copyOf(busy);
+        busy = Collections.unmodifiableSortedSet(new TreeSet<>(busy));
         if (elapsedMillis < 0)
             throw new IllegalArgumentException("elapsedMillis: " + elapsedMillis + " (expected: >= 0)");
     }

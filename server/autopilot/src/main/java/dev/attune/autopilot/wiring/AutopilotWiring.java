@@ -1,6 +1,6 @@
 package dev.attune.autopilot.wiring;
 
-import dev.attune.health.canary.Workload;
+import dev.attune.health.canary.CanaryCandidates;
 import dev.attune.services.rollouts.BusyInstances;
 import dev.attune.autopilot.otlp.OtlpRoutes;
 import dev.attune.autopilot.prometheus.AlertRoutes;
@@ -88,7 +88,7 @@ final class AutopilotWiring implements Autopilot {
 
     @Override
     public BusyInstances busyInstances() {
-        return application -> traffic().read(application, clock.millis(), Workload::listBusy);
+        return application -> traffic().read(application, clock.millis(), CanaryCandidates::listBusy);
     }
 
     @Override

@@ -9,11 +9,11 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /** Finds the instances that have enough work to be canaries. Callers keep their connections, so new pods and some old ones get little. */
-public final class Workload {
+public final class CanaryCandidates {
     private static final int LATEST_STEPS = 3;
     private static final double SHARE_OF_MEAN = 0.5;
 
-    private Workload() {}
+    private CanaryCandidates() {}
 
     /** Returns the instances with at least half the mean work of those that have any, both in the last 90 and in the last 30 seconds. */
     public static Set<String> listBusy(TrafficLog log) {

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.LoggerContextListener;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import dev.attune.client.signal.Signals;
+import java.util.stream.Stream;
 
 /**
  * A Logback appender that reports log lines to the server, which counts them by level and template. An exception is
@@ -16,18 +17,17 @@ import dev.attune.client.signal.Signals;
  * respects logger levels, and never blocks.
  */
 public final class SignalAppender extends UnsynchronizedAppenderBase<ILoggingEvent> implements AutoCloseable {
-    /** Exceeds the number of frames that the server uses to compare stack traces. */
-    private static final int FRAMES = 8;
-
     private final Signals signals;
     private final Level least;
     private final Logger root;
+    private final Runnable endAnnouncement;
     private final Back back = new Back();
 
     private SignalAppender(Signals signals, Level least, Logger root) {
         this.signals = signals;
         this.least = least;
         this.root = root;
+        this.endAnnouncement = LogReport.announce(signals);
     }
 
     /**
@@ -81,18 +81,17 @@ public final class SignalAppender extends UnsynchronizedAppenderBase<ILoggingEve
     }
 
     private static String trace(IThrowableProxy thrown) {
-        StringBuilder trace = new StringBuilder("\n").append(thrown.getClassName());
-        if (thrown.getMessage() != null) trace.append(": ").append(thrown.getMessage());
-        StackTraceElementProxy[] frames = thrown.getStackTraceElementProxyArray();
-        for (int i = 0; i < Math.min(FRAMES, frames.length); i++)
-            trace.append("\n\t").append(frames[i].getSTEAsString());
-        return trace.toString();
+        return LogReport.formatException(
+                thrown.getClassName(),
+                thrown.getMessage(),
+                Stream.of(thrown.getStackTraceElementProxyArray()).map(StackTraceElementProxy::getStackTraceElement));
     }
 
     @Override
     public void close() {
         root.getLoggerContext().removeListener(back);
         root.detachAppender(this);
+        endAnnouncement.run();
         stop();
     }
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param instances the number of instances at the time of the release
  * @param current the current release of the file when this was noticed, which tuning may have made since
  * @param sinceStart null unless new processes have died, and a good start is known
+ * @param restarted whether their new processes run. A deployment that kills processes and reports no version looks the same
  */
 public record CrashReport(
         String application,
@@ -25,7 +26,8 @@ public record CrashReport(
         int died,
         int instances,
         long current,
-        @Nullable SinceStart sinceStart) {
+        @Nullable SinceStart sinceStart,
+        boolean restarted) {
     private static final String FOLDER = "launch-crash/";
 
     /**
@@ -83,7 +85,12 @@ public record CrashReport(
                 later.died,
                 later.instances,
                 current,
-                later.sinceStart);
+                later.sinceStart,
+                later.restarted);
+    }
+
+    public CrashReport markRestarted() {
+        return new CrashReport(application, suspect, times, died, instances, current, sinceStart, true);
     }
 
     public String describe() {

@@ -7,6 +7,7 @@ import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.release.Pointer;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.crashes.LostConnections.Loss;
+import dev.attune.services.crashes.LostConnections.Start;
 import dev.attune.services.instances.StartComparison;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.policies.PolicyTexts;
@@ -95,6 +96,34 @@ final class CrashAnalysis {
                 last.lostMillis(),
                 uptimeMillis);
         return toReport(since, any -> tally, comparison);
+    }
+
+    /** Explains the crashes of most instances, although their new processes run. One death alone can have any cause. */
+    Optional<CrashReport> explainRestarts(RecentWrites recent, long sinceMillis, List<Start> starts) {
+        List<Loss> restarted = RestartedProcesses.list(deaths, starts).stream()
+                .filter(each -> !hasReconnected(each, starts))
+                .toList();
+        return toReport(listSuspects(recent, sinceMillis), each -> countRestarted(each, restarted), null)
+                .map(CrashReport::markRestarted);
+    }
+
+    private boolean hasReconnected(Loss loss, List<Start> starts) {
+        return alive.containsKey(loss.instance())
+                && starts.stream()
+                        .noneMatch(each -> each.newProcess()
+                                && each.instance().equals(loss.instance())
+                                && each.connectedMillis() >= loss.lostMillis());
+    }
+
+    private CrashTally countRestarted(Suspect suspect, List<Loss> restarted) {
+        long reached = suspect.reachedMillis();
+        int died = (int) restarted.stream()
+                .filter(each -> each.connectedMillis() <= reached - (each.newProcess() ? SETTLED_MILLIS : 0)
+                        && each.lostMillis() >= reached
+                        && each.overlays().contains(suspect.file().cluster())
+                        && !CrashTally.mayBeJob(each))
+                .count();
+        return new CrashTally(died > 1 ? died : 0, Math.max(died, alive.size()), true);
     }
 
     /** Returns the median of the processes that died young; 0 without any. */
@@ -189,7 +218,8 @@ final class CrashAnalysis {
                         tally.died(),
                         tally.instances(),
                         Objects.requireNonNull(files.get(each.file())).stable(),
-                        comparison));
+                        comparison,
+                        false));
         }
         return reports.stream().reduce(CrashReport::merge);
     }

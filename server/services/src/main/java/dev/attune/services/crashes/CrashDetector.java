@@ -15,6 +15,7 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.crashes.LostConnections.Loss;
+import dev.attune.services.crashes.LostConnections.Start;
 import dev.attune.services.imports.ImportGraph;
 import dev.attune.services.imports.ImportListCache;
 import dev.attune.services.instances.InstanceDirectory;
@@ -42,7 +43,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores a {@link CrashReport} when most instances of an application stay dead after a release. Each node examines the applications of which it
+ * Stores a {@link CrashReport} when most instances of an application stay dead after a release, or crash and are restarted. Each node examines the applications of which it
  * has lost connections, and records the starts of its instances. Not thread-safe; blocks.
  */
 public final class CrashDetector {
@@ -140,7 +141,10 @@ public final class CrashDetector {
         losses.removeIf(Loss::departed);
         if (handshakesFailing.getAsBoolean()) losses.removeIf(each -> !each.failedStart() && !each.exited());
         // This spares listing a large fleet that has lost a few connections, or has reconnected.
-        if (losses.size() <= countVoters(application)) return Optional.empty();
+        int voters = countVoters(application);
+        boolean mayStayDead = losses.size() > voters;
+        List<Start> newProcesses = 2 * losses.size() > voters ? collectStarts(application, losses) : List.of();
+        if (!mayStayDead && 2 * RestartedProcesses.list(losses, newProcesses).size() <= voters) return Optional.empty();
         FleetView<List<InstanceRecord>> fleet = Futures.await(
                 directory.list(application.environment(), application.application(), ReadLevel.LINEARIZABLE));
         if (fleet.unknown() > 0) return Optional.empty();
@@ -163,18 +167,35 @@ public final class CrashDetector {
         for (Loss each : departures)
             if (each.lostMillis() > lastLoss) connected.merge(each.instance(), each.connectedMillis(), Math::min);
         if (isRepaired(recent, used.keySet(), lastLoss, connected)) return Optional.empty();
-        return reads.read(ReadLevel.STALE, view -> new CrashAnalysis(view, application, used, losses, connected)
-                .explain(recent, since));
+        return reads.read(ReadLevel.STALE, view -> {
+            CrashAnalysis analysis = new CrashAnalysis(view, application, used, losses, connected);
+            return (mayStayDead ? analysis.explain(recent, since) : Optional.<CrashReport>empty())
+                    .or(() -> analysis.explainRestarts(recent, since, newProcesses));
+        });
+    }
+
+    /** Returns the recent starts on all nodes, also those of the processes that are lost again. */
+    private List<Start> collectStarts(InstanceScope application, List<Loss> losses) {
+        List<Start> all = new ArrayList<>(local.listStarts(application));
+        losses.forEach(each -> all.add(each.toStart()));
+        all.addAll(askPeers(application, true, Start[].class));
+        return all;
+    }
+
+    private <T> List<T> askPeers(InstanceScope application, boolean onlyStarts, Class<T[]> type) {
+        List<T> all = new ArrayList<>();
+        var query = new LostConnections.LossQuery(application.environment(), application.application(), true, onlyStarts);
+        for (CompletableFuture<Bytes> each : peers.apply(Records.write(query)))
+            all.addAll(Futures.await(each.thenApply(response -> List.of(Records.read(response, type)))
+                    .exceptionally(failure -> List.of())));
+        return all;
     }
 
     /** Returns the losses and departures of all nodes. */
     private List<Loss> collectLosses(InstanceScope application) {
         List<Loss> all = new ArrayList<>(local.list(application));
         all.addAll(local.listDepartures(application));
-        var query = new LostConnections.LossQuery(application.environment(), application.application(), true);
-        for (CompletableFuture<Bytes> each : peers.apply(Records.write(query)))
-            all.addAll(Futures.await(each.thenApply(response -> List.of(Records.read(response, Loss[].class)))
-                    .exceptionally(failure -> List.of())));
+        all.addAll(askPeers(application, false, Loss[].class));
         return all;
     }
 
@@ -208,7 +229,8 @@ public final class CrashDetector {
 
     private static boolean covers(CrashReport earlier, CrashReport found) {
         return Collections.max(earlier.times()) >= Collections.max(found.times())
-                && (earlier.offersUndo() || !found.offersUndo());
+                && (earlier.offersUndo() || !found.offersUndo())
+                && (!earlier.restarted() || found.restarted());
     }
 
     /** Of several nodes that notice the same crash, only one stores it. */
@@ -230,7 +252,8 @@ public final class CrashDetector {
                                 List.of(unchanged), List.of(Operation.Put.of(key, Records.write(report))), List.of()))
                         .succeeded())
             LOG.warn("event=instances-died detail=\"{}\" undo=\"{}\"", report.describe(), report.toUndoCommand());
-        local.forget(application, any -> true);
+        // If the new processes die too, these deaths help to show a crash loop.
+        if (!found.restarted()) local.forget(application, any -> true);
         lowerConfirmations(application, ROUNDS_TO_CONFIRM);
     }
 }

@@ -73,7 +73,14 @@ public final class LostConnections {
         long uptimeMillis() {
             return lostMillis - connectedMillis;
         }
+
+        Start toStart() {
+            return new Start(instance, newProcess, connectedMillis, version);
+        }
     }
+
+    /** The beginning of a connection, with the fields of a {@link Loss}. A node of an earlier version responds with those instead. */
+    record Start(String instance, boolean newProcess, long connectedMillis, @Nullable String version) {}
 
     /** A process on its first connection. */
     record NewProcess(InstanceSpec spec, long connectedMillis) {
@@ -83,7 +90,7 @@ public final class LostConnections {
     }
 
     /** A node of an earlier version does not ask for departures, and would take them for deaths. */
-    record LossQuery(String environment, String application, boolean withDepartures) {}
+    record LossQuery(String environment, String application, boolean withDepartures, boolean onlyStarts) {}
 
     public LostConnections(Clock clock) {
         this.clock = clock;
@@ -98,6 +105,7 @@ public final class LostConnections {
     public Bytes respond(Bytes request) {
         LossQuery query = Records.read(request, LossQuery.class);
         InstanceScope application = new InstanceScope(query.environment, query.application);
+        if (query.onlyStarts) return Records.write(listStarts(application));
         List<Loss> all = new ArrayList<>(list(application));
         if (query.withDepartures) all.addAll(listDepartures(application));
         return Records.write(all);
@@ -118,6 +126,14 @@ public final class LostConnections {
                         && !each.getValue().exited
                         && each.getValue().lostMillis > since)
                 .map(each -> new InstanceRef(each.getKey().application(), each.getValue().instance))
+                .toList();
+    }
+
+    /** Returns the starts of the running processes that are up to ten minutes old. */
+    List<Start> listStarts(InstanceScope application) {
+        return newProcesses.stream()
+                .filter(each -> each.application().equals(application))
+                .map(each -> new Start(each.spec.id(), true, each.connectedMillis, GoodStarts.readVersion(each.spec)))
                 .toList();
     }
 

@@ -12,6 +12,7 @@ import dev.attune.api.instances.CrashInfo;
 import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteResult;
+import dev.attune.config.instance.CrashReport;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.config.settings.FileSettings;
@@ -362,6 +363,51 @@ final class CrashDetectorTest {
         fleet.get(0).depart();
 
         assertThat(pass(60)).hasSize(reports);
+    }
+
+    /** Returns the write of a value that processes get after running well for long. */
+    private long writeToSettledHosts() {
+        fleet.forEach(Connection::depart);
+        fleet = connect("host-1", 5, true);
+        pass(900);
+        long fatal = files.set(ADMIN, SHARED, "mb", "9999", WHY).revision();
+        pass(150);
+        return fatal;
+    }
+
+    private boolean isReportedAsRestarted() {
+        Bytes key = CrashReport.key(new InstanceScope("prod", "orders"));
+        return CrashReport.decode(store.one(key, ReadLevel.LINEARIZABLE).orElseThrow().value()).restarted();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"host-1", "host-2"})
+    void crashesThatAreRestarted_areReported_andAgainIfTheyGoOn(String newIds) {
+        long fatal = writeToSettledHosts();
+        fleet.forEach(Connection::lose);
+        pass(5);
+        fleet = connect(newIds, 5, true);
+
+        assertThat(pass(45)).extracting(CrashInfo::undo).containsExactly("attune rollback prod --write " + fatal);
+        assertThat(isReportedAsRestarted()).isTrue();
+
+        for (int i = 0; i < 2; i++) {
+            fleet.forEach(Connection::lose);
+            fleet = connect(newIds, 5, true);
+            pass(60);
+        }
+        assertThat(isReportedAsRestarted()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,host-1,true", "5,other-1,true", "5,host-1,false"})
+    void oneRestart_anEviction_andAReconnect_areNoCrash(int count, String newIds, boolean newProcess) {
+        writeToSettledHosts();
+        fleet.subList(0, count).forEach(Connection::lose);
+        pass(5);
+        connect(newIds, count, newProcess);
+
+        assertThat(pass(120)).isEmpty();
     }
 
     @Test

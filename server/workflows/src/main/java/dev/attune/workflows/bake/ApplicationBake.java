@@ -231,7 +231,7 @@ final class ApplicationBake {
         return new Bake.Deaths(
                 isOpen
                         ? Harm.ofDeaths(
-                                crash.died(), crash.instances(), crash.times().size() == 1)
+                                crash.died(), crash.instances(), crash.times().size() == 1 && !crash.restarted())
                         : null,
                 hasInstances);
     }

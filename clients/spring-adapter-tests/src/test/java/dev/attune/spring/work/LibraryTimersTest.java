@@ -1,0 +1,303 @@
+package dev.attune.spring.work;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.mock;
+
+import com.rabbitmq.client.Channel;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.TrafficRecorder;
+import dev.attune.health.work.Work;
+import dev.attune.health.work.WorkKind;
+import dev.attune.model.signal.Measurement;
+import dev.attune.signals.series.Steps;
+import dev.attune.spring.signal.SignalMeterRegistry;
+import graphql.ExecutionInput;
+import graphql.GraphQL;
+import graphql.schema.idl.RuntimeWiring;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.Server;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.ServerCalls;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.grpc.MetricCollectingServerInterceptor;
+import io.micrometer.core.instrument.binder.grpc.ObservationGrpcServerInterceptor;
+import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
+import io.micrometer.observation.ObservationRegistry;
+import jakarta.jms.Session;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.clients.consumer.OffsetResetStrategy;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.amqp.core.Message;
+import org.springframework.amqp.core.MessageProperties;
+import org.springframework.amqp.rabbit.connection.ConnectionFactory;
+import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.io.ByteArrayResource;
+import org.springframework.graphql.execution.GraphQlSource;
+import org.springframework.graphql.observation.GraphQlObservationInstrumentation;
+import org.springframework.jms.listener.DefaultMessageListenerContainer;
+import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
+import org.springframework.kafka.listener.CommonLoggingErrorHandler;
+import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
+import org.springframework.kafka.listener.ContainerProperties;
+import org.springframework.kafka.listener.MessageListener;
+import org.springframework.kafka.support.TopicPartitionOffset;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
+
+/** Lets each library do work twice and fail once, and reads its own timers as the server does. The brokers are stubs. */
+final class LibraryTimersTest {
+    private static final String BAD = "bad";
+    private static final List<String> INPUTS = List.of("good", "good", BAD);
+
+    private final SignalMeterRegistry meters = new SignalMeterRegistry();
+    private final ObservationRegistry observations = ObservationRegistry.create();
+    private final GenericApplicationContext context = new GenericApplicationContext();
+    private final AtomicBoolean jobFails = new AtomicBoolean();
+
+    @BeforeEach
+    void start() {
+        observations.observationConfig().observationHandler(new DefaultMeterObservationHandler(meters));
+        context.registerBean(MeterRegistry.class, () -> meters);
+        context.registerBean(ObservationRegistry.class, () -> observations);
+        context.refresh();
+    }
+
+    @AfterEach
+    void stop() {
+        context.close();
+    }
+
+    private static String handle(String input) {
+        if (input.equals(BAD)) throw new IllegalStateException("no such account");
+        return input;
+    }
+
+    /** Returns all work since the start. */
+    private Period readWork() {
+        TrafficLog log = new TrafficLog(Steps.DEFAULT, 0);
+        TrafficRecorder recorder = new TrafficRecorder(log);
+        recorder.readOtherWork("a", List.of(Measurement.now("starts_total", Map.of(), Measurement.Counter.of(1))), true);
+        log.advanceTo(2);
+        List<Measurement> report = new ArrayList<>();
+        meters.collect(report::add);
+        recorder.readOtherWork("a", report, true);
+        log.advanceTo(3);
+        return Period.sum(log.readRecent());
+    }
+
+    private void assertWork(WorkKind kind, String operation) {
+        await().until(() -> readWork().sumKinds().all() >= INPUTS.size());
+        Period all = readWork();
+        assertThat(all.listKinds()).containsExactly(kind);
+        assertThat(all.select(kind).operations().names()).containsExactly(operation);
+        assertThat(all.select(kind).total())
+                .extracting(Work::done, Work::failed, Work::all)
+                .containsExactly(2.0, 1.0, 3.0);
+        assertThat(all.select(kind).total().seconds()).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @SuppressWarnings("deprecation") // The other constructor of the consumer is new in Kafka 4.
+    void kafkaListener(boolean isObserved) {
+        TopicPartition partition = new TopicPartition("topic", 0);
+        MockConsumer<String, String> consumer = new MockConsumer<>(OffsetResetStrategy.EARLIEST);
+        consumer.updateBeginningOffsets(Map.of(partition, 0L));
+        consumer.schedulePollTask(() -> {
+            for (int i = 0; i < INPUTS.size(); i++) consumer.addRecord(new ConsumerRecord<>("topic", 0, i, "", INPUTS.get(i)));
+        });
+        var factory = new DefaultKafkaConsumerFactory<String, String>(Map.of()) {
+            @Override
+            public Consumer<String, String> createConsumer(
+                    @Nullable String group, @Nullable String prefix, @Nullable String suffix, @Nullable Properties more) {
+                return consumer;
+            }
+        };
+        ContainerProperties properties = new ContainerProperties(new TopicPartitionOffset("topic", 0));
+        properties.setGroupId("billing");
+        properties.setObservationEnabled(isObserved);
+        properties.setMessageListener((MessageListener<String, String>) each -> handle(each.value()));
+        var container = new ConcurrentMessageListenerContainer<>(factory, properties);
+        container.setBeanName("invoices");
+        container.setApplicationContext(context);
+        container.setCommonErrorHandler(new CommonLoggingErrorHandler());
+        container.start();
+        try {
+            assertWork(WorkKind.MESSAGES, "the listener invoices");
+        } finally {
+            container.stop();
+        }
+    }
+
+    private static final class RabbitContainer extends AbstractMessageListenerContainer {
+        @Override
+        protected void doInitialize() {
+            // Its subclasses add the consumers, which need a broker.
+        }
+
+        void deliver(String input) {
+            MessageProperties properties = new MessageProperties();
+            properties.setConsumerQueue("invoices");
+            properties.setReceivedRoutingKey("invoice.created");
+            properties.setReceivedExchange("shop");
+            executeListener(mock(Channel.class), new Message(input.getBytes(StandardCharsets.UTF_8), properties));
+        }
+
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,the queue invoices", "true,the listener billing"})
+    void rabbitListener(boolean isObserved, String operation) {
+        RabbitContainer container = new RabbitContainer();
+        container.setConnectionFactory(mock(ConnectionFactory.class, RETURNS_DEEP_STUBS));
+        container.setListenerId("billing");
+        container.setApplicationContext(context);
+        container.setObservationEnabled(isObserved);
+        container.setMessageListener(each -> handle(new String(each.getBody(), StandardCharsets.UTF_8)));
+        container.afterPropertiesSet();
+        container.start();
+
+        container.deliver("good");
+        container.deliver("good");
+        assertThatThrownBy(() -> container.deliver(BAD)).hasRootCauseInstanceOf(IllegalStateException.class);
+
+        assertWork(WorkKind.MESSAGES, operation);
+    }
+
+    private static final class JmsContainer extends DefaultMessageListenerContainer {
+        void deliver(String input) {
+            setMessageListener((jakarta.jms.MessageListener) each -> handle(input));
+            setAcceptMessagesWhileStopping(true);
+            setErrorHandler(failure -> assertThat(input).isEqualTo(BAD));
+            executeListener(mock(Session.class), mock(jakarta.jms.Message.class));
+        }
+    }
+
+    @Test
+    void jmsListener() {
+        JmsContainer container = new JmsContainer();
+        container.setObservationRegistry(observations);
+
+        INPUTS.forEach(container::deliver);
+
+        assertWork(WorkKind.MESSAGES, "the JMS listeners");
+    }
+
+    /** Is called as a scheduled task. */
+    public void sendReports() {
+        handle(jobFails.get() ? BAD : "good");
+    }
+
+    @Test
+    void scheduledTask() throws NoSuchMethodException {
+        Runnable task = new ScheduledMethodRunnable(this, getClass().getMethod("sendReports"), null, () -> observations);
+
+        task.run();
+        task.run();
+        jobFails.set(true);
+        assertThatThrownBy(task::run).isInstanceOf(IllegalStateException.class);
+
+        assertWork(WorkKind.RUNS, "the job LibraryTimersTest.sendReports");
+    }
+
+    @Test
+    void graphQl() {
+        GraphQL graphQl = GraphQlSource.schemaResourceBuilder()
+                .schemaResources(new ByteArrayResource("type Query { echo(text: String): String }".getBytes(StandardCharsets.UTF_8)))
+                .configureRuntimeWiring(LibraryTimersTest::wireEcho)
+                .instrumentation(List.of(new GraphQlObservationInstrumentation(observations)))
+                .build()
+                .graphQl();
+
+        for (String each : INPUTS) graphQl.execute(ExecutionInput.newExecutionInput("{ echo(text: \"" + each + "\") }"));
+
+        assertWork(WorkKind.QUERIES, "the type query");
+    }
+
+    private static void wireEcho(RuntimeWiring.Builder wiring) {
+        wiring.type("Query", type -> type.dataFetcher("echo", field -> handle(field.getArgumentOrDefault("text", ""))));
+    }
+
+    private static final class TextMarshaller implements MethodDescriptor.Marshaller<String> {
+        @Override
+        public InputStream stream(String value) {
+            return new ByteArrayInputStream(value.getBytes(StandardCharsets.UTF_8));
+        }
+
+        @Override
+        public String parse(InputStream stream) {
+            try {
+                return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+    void grpcServer(boolean isObserved, boolean throwsException) throws IOException {
+        ServerInterceptor interceptor = isObserved
+                ? new ObservationGrpcServerInterceptor(observations)
+                : new MetricCollectingServerInterceptor(meters);
+        MethodDescriptor<String, String> charge = MethodDescriptor.newBuilder(new TextMarshaller(), new TextMarshaller())
+                .setType(MethodDescriptor.MethodType.UNARY)
+                .setFullMethodName("shop.Billing/Charge")
+                .build();
+        ServerServiceDefinition service = ServerServiceDefinition.builder("shop.Billing")
+                .addMethod(charge, ServerCalls.asyncUnaryCall((input, response) -> {
+                    if (input.equals(BAD) && !throwsException) {
+                        response.onError(Status.INTERNAL.asException());
+                        return;
+                    }
+                    response.onNext(handle(input));
+                    response.onCompleted();
+                }))
+                .build();
+        String name = InProcessServerBuilder.generateName();
+        Server server = InProcessServerBuilder.forName(name).addService(service).intercept(interceptor).build().start();
+        ManagedChannel channel = InProcessChannelBuilder.forName(name).build();
+        try {
+            for (int i = 0; i < 2; i++)
+                assertThat(ClientCalls.blockingUnaryCall(channel, charge, CallOptions.DEFAULT, "good")).isEqualTo("good");
+            assertThatThrownBy(() -> ClientCalls.blockingUnaryCall(channel, charge, CallOptions.DEFAULT, BAD))
+                    .isInstanceOf(StatusRuntimeException.class);
+
+            assertWork(WorkKind.CALLS, "the method shop.Billing/Charge");
+        } finally {
+            channel.shutdownNow();
+            server.shutdownNow();
+        }
+    }
+}

@@ -35,6 +35,8 @@ import io.micrometer.core.instrument.binder.grpc.MetricCollectingServerIntercept
 import io.micrometer.core.instrument.binder.grpc.ObservationGrpcServerInterceptor;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
+import jakarta.jms.JMSException;
+import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -196,20 +198,27 @@ final class LibraryTimersTest {
     }
 
     private static final class JmsContainer extends DefaultMessageListenerContainer {
-        void deliver(String input) {
+        void deliver(String input) throws JMSException {
             setMessageListener((jakarta.jms.MessageListener) each -> handle(input));
             setAcceptMessagesWhileStopping(true);
-            setErrorHandler(failure -> assertThat(input).isEqualTo(BAD));
-            executeListener(mock(Session.class), mock(jakarta.jms.Message.class));
+            doReceiveAndExecute(this, mock(Session.class), mock(MessageConsumer.class), null);
+        }
+
+        @Override
+        protected jakarta.jms.Message receiveMessage(MessageConsumer consumer) {
+            return mock(jakarta.jms.Message.class);
         }
     }
 
     @Test
-    void jmsListener() {
+    void jmsListener() throws JMSException {
         JmsContainer container = new JmsContainer();
         container.setObservationRegistry(observations);
+        container.setConnectionFactory(mock(jakarta.jms.ConnectionFactory.class));
 
-        INPUTS.forEach(container::deliver);
+        container.deliver("good");
+        container.deliver("good");
+        container.deliver(BAD);
 
         assertWork(WorkKind.MESSAGES, "the JMS listeners");
     }

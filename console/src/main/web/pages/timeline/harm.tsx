@@ -98,7 +98,7 @@ function UndoAction({ env, write: { revision, undoable, undo, undoneBy } }: { en
 }
 
 /** Returns the chart that shows this kind of harm, with a mark for each write. */
-export function toHarmChart({ kind, chart, writes }: HarmListEntry): ChartProps | undefined {
+export function toHarmChart({ kind, work, chart, writes }: HarmListEntry): ChartProps | undefined {
   if (chart.length < 2) return undefined;
   const times = chart.map(({ time }) => Date.parse(time));
   const marks = writes.map(({ time, revision }) => ({ time: Date.parse(time), label: t.writeNumber(revision) }));
@@ -126,6 +126,14 @@ export function toHarmChart({ kind, chart, writes }: HarmListEntry): ChartProps 
       t.countPer(t.errorLines, step),
       formatNumber,
       toSeries(t.errorLines, "red", ({ errorLines }) => errorLines),
+    );
+  if (work)
+    return toChart(
+      t.countPer(translate(t.workKinds, work), step),
+      formatNumber,
+      toSeries(t.workOutcomes.other, "baseline", ({ other }) => other),
+      toSeries(t.responses.succeeded, "accent", ({ succeeded }) => succeeded),
+      toSeries(t.workOutcomes.failed, "red", ({ failed }) => failed),
     );
   return toChart(
     t.countPer(t.responses.all, step),

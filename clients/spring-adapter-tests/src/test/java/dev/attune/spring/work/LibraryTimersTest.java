@@ -7,6 +7,7 @@ import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
 
 import com.rabbitmq.client.Channel;
+import dev.attune.client.signal.Signals;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.TrafficRecorder;
@@ -14,6 +15,7 @@ import dev.attune.health.work.Work;
 import dev.attune.health.work.WorkKind;
 import dev.attune.model.signal.Measurement;
 import dev.attune.signals.series.Steps;
+import dev.attune.spring.signal.JmsListenerTimer;
 import dev.attune.spring.signal.SignalMeterRegistry;
 import graphql.ExecutionInput;
 import graphql.GraphQL;
@@ -43,7 +45,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -85,6 +89,7 @@ final class LibraryTimersTest {
     private final SignalMeterRegistry meters = new SignalMeterRegistry();
     private final ObservationRegistry observations = ObservationRegistry.create();
     private final GenericApplicationContext context = new GenericApplicationContext();
+    private final List<Measurement> sent = new ArrayList<>();
     private final AtomicBoolean jobFails = new AtomicBoolean();
 
     @BeforeEach
@@ -111,7 +116,7 @@ final class LibraryTimersTest {
         TrafficRecorder recorder = new TrafficRecorder(log);
         recorder.readOtherWork("a", List.of(Measurement.now("starts_total", Map.of(), Measurement.Counter.of(1))), true);
         log.advanceTo(2);
-        List<Measurement> report = new ArrayList<>();
+        List<Measurement> report = new ArrayList<>(sent);
         meters.collect(report::add);
         recorder.readOtherWork("a", report, true);
         log.advanceTo(3);
@@ -198,9 +203,9 @@ final class LibraryTimersTest {
     }
 
     private static final class JmsContainer extends DefaultMessageListenerContainer {
-        void deliver(String input) throws JMSException {
-            setMessageListener((jakarta.jms.MessageListener) each -> handle(input));
+        void deliver() throws JMSException {
             setAcceptMessagesWhileStopping(true);
+            setExposeListenerSession(false);
             doReceiveAndExecute(this, mock(Session.class), mock(MessageConsumer.class), null);
         }
 
@@ -213,14 +218,17 @@ final class LibraryTimersTest {
     @Test
     void jmsListener() throws JMSException {
         JmsContainer container = new JmsContainer();
-        container.setObservationRegistry(observations);
-        container.setConnectionFactory(mock(jakarta.jms.ConnectionFactory.class));
+        Iterator<String> inputs = INPUTS.iterator();
+        container.setDestinationName("invoices");
+        container.setMessageListener((jakarta.jms.MessageListener) each -> handle(inputs.next()));
+        Signals signals = new Signals((measurements, lines) -> sent.addAll(measurements), Runnable::run, Duration.ofSeconds(10));
+        JmsListenerTimer.addTo(container, signals);
+        JmsListenerTimer.addTo(container, signals);
 
-        container.deliver("good");
-        container.deliver("good");
-        container.deliver(BAD);
+        while (inputs.hasNext()) container.deliver();
+        signals.tick(0);
 
-        assertWork(WorkKind.MESSAGES, "the JMS listeners");
+        assertWork(WorkKind.MESSAGES, "the destination invoices");
     }
 
     /** Is called as a scheduled task. */

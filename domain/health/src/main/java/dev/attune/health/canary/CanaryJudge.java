@@ -2,6 +2,7 @@ package dev.attune.health.canary;
 
 import dev.attune.health.bake.Harm;
 import dev.attune.health.guards.GuardSpec;
+import dev.attune.health.guards.OtherWorkGuard;
 import dev.attune.health.guards.StageReview;
 import dev.attune.health.verdict.Guard;
 import dev.attune.health.verdict.GuardVerdict;
@@ -42,6 +43,7 @@ public final class CanaryJudge {
 
     private final Reference reference;
     private @Nullable Visibility visibility;
+    private boolean isOnlyLog;
     private @Nullable Failure failure;
 
     /** The possible decisions, in ascending order of precedence. */
@@ -92,7 +94,10 @@ public final class CanaryJudge {
     public Decision decide(StageReview review, TrafficLog log, Stage stage) {
         CanaryRule rule = new CanaryRule(reference, log, stage.canaries, stage.changedStep);
         // Only the first look counts, because a harmful value can end the requests.
-        if (visibility == null && stage.hasHistory) visibility = Visibility.of(log);
+        if (visibility == null && stage.hasHistory) {
+            visibility = Visibility.of(log);
+            isOnlyLog = Visibility.isOnlyLog(log);
+        }
         String reason = review.stage().reason();
         if (review.stage().verdict().rollsBack()
                 || review.concern() == StageReview.Concern.DOUBTFUL
@@ -127,6 +132,8 @@ public final class CanaryJudge {
                 .or(() -> Optional.of(reason).filter(any -> review.concern() == StageReview.Concern.VANISHING))
                 .or(() -> rule.findOnAll().map(each -> "on all instances together, " + each.describe()));
         if (harm.isPresent()) return fail(new Failure(harm.get(), stage.canaries, Set.of(), false));
+        if (isOnlyLog && review.stage().verdict() == Verdict.INCONCLUSIVE && !hasDoubt(review, rule))
+            return new Decision(Result.PASSED, "the canary kept running, and logged no new error");
         return new Decision(isEarlierFailureOpen(review) ? Result.UNTESTED : Result.NOT_JUDGED, reason);
     }
 
@@ -135,6 +142,7 @@ public final class CanaryJudge {
         return review.concern() != StageReview.Concern.NONE
                 || !review.charts().isEmpty()
                 || rule.looksHarmed()
+                || listOpenGuards(review).anyMatch(OtherWorkGuard::isOwn)
                 || isEarlierFailureOpen(review)
                 || listOpenGuards(review)
                         .anyMatch(each ->
@@ -153,7 +161,7 @@ public final class CanaryJudge {
 
     private static Set<String> listFailedGuards(StageReview review) {
         return listOpenGuards(review)
-                .filter(each -> each.verdict().rollsBack() && MEASURING_GUARDS.contains(each.guard()))
+                .filter(each -> each.verdict().rollsBack() && (MEASURING_GUARDS.contains(each.guard()) || OtherWorkGuard.isOwn(each)))
                 .map(GuardVerdict::guard)
                 .collect(Collectors.toSet());
     }

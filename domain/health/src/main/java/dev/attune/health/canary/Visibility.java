@@ -8,7 +8,7 @@ import dev.attune.health.work.WorkKind;
 
 /** What the metrics of an application can show about a write. The names travel between nodes. */
 public enum Visibility {
-    /** One instance alone gets enough work to be judged in three minutes, or sends its log. */
+    /** One instance alone gets enough work to be judged in three minutes, or is a worker that sends its log. */
     CANARY(""),
     FEW_REQUESTS("has too few requests for a canary"),
     NO_REQUESTS("has reported no recent HTTP requests"),
@@ -22,13 +22,17 @@ public enum Visibility {
         this.gap = gap;
     }
 
-    /** Returns the visibility in the last 90 seconds. New errors and deaths need no work, so a log is enough for a canary. */
+    /** Returns the visibility in the last 90 seconds. New errors and deaths need no work, so the log of a worker is enough for a canary. */
     public static Visibility of(TrafficLog log) {
-        return log.isReporting() && log.hasLog() ? CANARY : ofWork(log);
+        return isOnlyLog(log) ? CANARY : ofWork(log);
     }
 
-    /** Like {@link #of}, but without the log. */
-    public static Visibility ofWork(TrafficLog log) {
+    /** Returns whether the application is a worker that reports its log, and too little work to compare. */
+    static boolean isOnlyLog(TrafficLog log) {
+        return log.hasLog() && !log.hasHadRequests() && ofWork(log) == NO_REQUESTS;
+    }
+
+    private static Visibility ofWork(TrafficLog log) {
         if (!log.isReporting()) return NO_REPORTS;
         Period recent = Period.sum(
                 log.readRecent().stream().dropWhile(each -> !each.isHeard()).toList());

@@ -38,6 +38,11 @@ public record OtherWorkGuard(List<Result> results, Optional<Harm> sharedHarm, bo
      */
     public record Result(GuardVerdict tile, Optional<Symptom> symptom, boolean sawSuccess) {}
 
+    /** Returns whether a result is that of a kind of work, which is open only if there is a sign of harm. */
+    public static boolean isOwn(GuardVerdict tile) {
+        return WorkKind.OTHERS.stream().anyMatch(kind -> kind.noun().equals(tile.guard()));
+    }
+
     /** Reads the steps since the canaries got the release. Must be called in each step. */
     static OtherWorkGuard read(TrafficLog log, Reference before, Collection<String> canaries, long changedStep) {
         List<Period> steps = log.readSince(changedStep + 1);

@@ -53,7 +53,8 @@ public final class Conventions {
             timer(MESSAGES, "spring_kafka_listener", WorkLabels::nameKafkaListener, WorkLabels::readSpringResult),
             timer(MESSAGES, "spring_rabbitmq_listener", nameBy("queue", "queue"), WorkLabels::readSpringResult),
             timer(MESSAGES, "spring_rabbit_listener", nameBy("listener", "spring_rabbit_listener_id"), WorkLabels::readSpringResult),
-            timer(MESSAGES, "jms_message_process", nameBy("JMS listeners"), WorkLabels::readSpringResult),
+            // The starter's timer for JMS, because that of Spring hides failures
+            timer(MESSAGES, "attune_jms_listener", nameBy("destination", "destination"), WorkLabels::readSpringResult),
             // Micrometer's two interceptors for gRPC
             timer(CALLS, "grpc_server", WorkLabels::nameMethod, WorkLabels::readRpcStatus),
             timer(CALLS, "grpc_server_processing_duration", WorkLabels::nameMethod, WorkLabels::readRpcStatus),

@@ -83,6 +83,7 @@ public final class TrafficLog {
     private long ignoredUntilStep;
     private long nextSampleStep = Long.MIN_VALUE;
     private boolean hasLog;
+    private boolean hasHadRequests;
     private double gapSteps;
     private double gaps;
     private boolean recordsRoutes = true;
@@ -201,6 +202,11 @@ public final class TrafficLog {
         return hasLog;
     }
 
+    /** Returns whether the application is a web service, however quiet. */
+    public boolean hasHadRequests() {
+        return hasHadRequests;
+    }
+
     /** Sets whether there is memory for single routes. */
     public void recordRoutes(boolean hasRoom) {
         recordsRoutes = hasRoom;
@@ -245,6 +251,7 @@ public final class TrafficLog {
         if (points.size() > POINTS) points.removeFirst();
         if (isOutage(WorkKind.REQUESTS, total)) outageSteps.add(step);
         outageSteps.headSet(step - SINGLE_STEPS - AFTERMATH_STEPS).clear();
+        hasHadRequests |= total.all() > 0;
         if (total.all() > 0) lastRequestStep = step;
         else if (step - lastRequestStep >= MINUTE_STEPS - 1 + countStepsPerReport()) lastEmptyMinuteStep = step;
 

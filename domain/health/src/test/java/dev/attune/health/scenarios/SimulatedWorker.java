@@ -49,6 +49,7 @@ final class SimulatedWorker {
     private final boolean[] isBroken;
     private final TrafficLog log;
     private final TrafficRecorder recorder;
+    private List<StageEvidence.NewError> newErrors = List.of();
     private int now;
 
     /** Records the work of one second. */
@@ -78,6 +79,11 @@ final class SimulatedWorker {
         return log;
     }
 
+    /** Lets the canary log an error that is new, in two minutes. */
+    void logNewError() {
+        newErrors = List.of(new StageEvidence.NewError("no such queue", 20, 1, 2, 0));
+    }
+
     /** Returns the time since the write. */
     int seconds() {
         return now;
@@ -105,7 +111,7 @@ final class SimulatedWorker {
                 StageEvaluator.DEFAULT.pointsMin());
         while (true) {
             var stage =
-                    new StageEvidence(List.of(), new StageEvidence.Canaries(1, 1, 0, 0), List.of(), now * 1_000L, "");
+                    new StageEvidence(List.of(), new StageEvidence.Canaries(1, 1, 0, 0), newErrors, now * 1_000L, "");
             CanaryCondition condition = CanaryCondition.read(log, reference, canaries, changedStep);
             StageReview review =
                     analyze(canary).review(evaluator, CanaryJudge.GUARDS, stage, Map.of(), before, condition);

@@ -138,6 +138,20 @@ final class WorkerScenariosTest {
     }
 
     @Test
+    void aWorkerThatReportsOnlyItsLogGetsACanaryFor90Seconds() {
+        SimulatedWorker worker = new SimulatedWorker(3, (time, isBroken, timers) -> {}, false, HISTORY);
+        assertThat(Visibility.of(worker.log())).isEqualTo(Visibility.NO_REQUESTS);
+        worker.log().noteLog();
+        assertThat(Visibility.of(worker.log())).isEqualTo(Visibility.CANARY);
+
+        assertThat(worker.runProtected(0, false).result()).isEqualTo(CanaryJudge.Result.PASSED);
+        assertThat(worker.seconds()).isEqualTo(90);
+
+        worker.logNewError();
+        assertThat(worker.runProtected(0, false).result()).isEqualTo(CanaryJudge.Result.DOUBT);
+    }
+
+    @Test
     void aSteadyListenerThatStopsIsReportedButNotUndone() {
         SimulatedWorker worker = new SimulatedWorker(3, consumeUntil(0), true, HOUR);
         Bake bake = worker.release(false);

@@ -47,6 +47,9 @@ test("a finding's chart shows its kind of harm, and includes a write from before
   deepEqual(values("new-error"), [[0, 9]]);
   const { since, until, marks } = toHarmChart(finding)!;
   deepEqual([since, until, marks], [5000, 20_000, [{ time: 5000, label: "Write 7" }]]);
+  const ofMessages = toHarmChart({ ...finding, work: "messages" })!;
+  match(ofMessages.label, /^Messages per/);
+  equal(ofMessages.series.at(-1)?.label, "Failed");
   equal(toHarmChart({ ...finding, chart: [] }), undefined);
 });
 
@@ -69,6 +72,8 @@ test("the messages of the bake time are translated in all parts", () => {
       "该写入已由 attune:bake-time 撤销。Attune 会报告应用是否恢复。",
     "600 requests, 0% 5xx, 20 ms (before: 0% 5xx, 21 ms); too little history to check silence and new errors":
       "600 个请求，0% 5xx, 20 ms（之前：0% 5xx, 21 ms）；历史数据不足，未检查请求中断和新错误",
+    "412 of 412 messages of the listener invoices failed (before: 0%)":
+      "412 个 监听器 invoices 的消息 中有 412 个失败（之前：0%）",
     "publisher (before: reader)": "publisher（之前：reader）",
     "scoped none (before: no data)": "scoped none（之前：no data）",
   };

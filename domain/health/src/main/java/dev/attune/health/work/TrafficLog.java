@@ -202,6 +202,11 @@ public final class TrafficLog {
         return hasLog;
     }
 
+    /** Returns whether the application has reported a timer of other work than requests. */
+    public boolean hasOtherWork() {
+        return !kinds.isEmpty();
+    }
+
     /** Returns whether the application is a web service, however quiet. */
     public boolean hasHadRequests() {
         return hasHadRequests;

@@ -6,6 +6,7 @@ import dev.attune.health.guards.CanaryCondition;
 import dev.attune.health.guards.StageAnalysis;
 import dev.attune.health.guards.StageReadings.Change;
 import dev.attune.health.routes.TrafficHistory;
+import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.services.autopilot.TrafficSource;
 import dev.attune.signals.series.Steps;
@@ -50,6 +51,8 @@ final class FleetHistories {
     }
 
     boolean isKnown(SignalScope scope) {
-        return histories.getOrDefault(scope, TrafficHistory.UNKNOWN).isKnown();
+        Reference reference = references.get(scope);
+        return histories.getOrDefault(scope, TrafficHistory.UNKNOWN).isKnown()
+                || (reference != null && !reference.covers(Period.ALL) && reference.coversAnyKind());
     }
 }

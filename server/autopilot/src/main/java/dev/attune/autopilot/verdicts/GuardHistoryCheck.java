@@ -4,12 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.autopilot.signals.LeaderSignalStore;
+import dev.attune.autopilot.signals.LeaderTraffic;
 import dev.attune.autopilot.signals.SignalNode;
 import dev.attune.autopilot.signals.SignalScope;
+import dev.attune.config.instance.InstanceScope;
 import dev.attune.health.guards.GuardMetrics;
 import dev.attune.health.guards.GuardSpec;
 import dev.attune.health.guards.StageAnalysis;
 import dev.attune.health.guards.StageReadings;
+import dev.attune.health.work.TrafficLog;
 import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -88,7 +91,13 @@ public final class GuardHistoryCheck implements GuardCheck {
         long now = clock.millis();
         node.signals().want(scope, "guards/" + text.hashCode(), Guards.selectors(specs), now + KEPT_MILLIS);
         Disturbances disturbances = times.findDisturbances(scope, 0);
-        return node.signals().ask(scope, now, view -> findUnready(view, specs, disturbances));
+        boolean hasOtherWork = new LeaderTraffic(node.signals())
+                .read(new InstanceScope(scope.environment(), scope.application()), now, TrafficLog::hasOtherWork);
+        // The default guards judge that work too, so they need no requests.
+        List<GuardSpec> checked = specs.stream()
+                .filter(each -> !(hasOtherWork && each instanceof GuardSpec.Http))
+                .toList();
+        return node.signals().ask(scope, now, view -> findUnready(view, checked, disturbances));
     }
 
     private static ObjectNode findUnready(

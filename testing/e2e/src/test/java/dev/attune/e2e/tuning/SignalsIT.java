@@ -179,6 +179,8 @@ final class SignalsIT {
     void aSetting_leavesTheOthers_unlessTheyAreCleared() throws Exception {
         ok("metrics", "settings", "prod/other", "--keep", "queue_size");
 
+        assertThat(ok("metrics", "settings", "prod/jobs", "--work", "jobs_seconds,result=failed"))
+                .contains("jobs_seconds,result=failed");
         assertThat(ok("metrics", "settings", "prod/other", "--requests", "api_seconds,code"))
                 .contains("queue_size", "api_seconds");
         assertThat(ok("metrics", "settings", "prod/other", "--clear")).contains("no settings");

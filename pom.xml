@@ -37,6 +37,8 @@
     <module>clients/spring-boot4-tests</module>
     <module>clients/spring-adapter-tests</module>
     <module>clients/spring-adapter-boot4-tests</module>
+    <module>clients/spring-work-tests</module>
+    <module>clients/spring-work-boot4-tests</module>
     <module>console</module>
     <module>examples/orders</module>
     <module>examples/demo</module>

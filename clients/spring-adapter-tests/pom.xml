@@ -45,14 +45,6 @@
     <dependency><groupId>com.baomidou</groupId><artifactId>dynamic-datasource-spring-boot-common</artifactId><version>${dynamic-datasource.version}</version><scope>test</scope>
       <exclusions><exclusion><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-aop</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.springframework.amqp</groupId><artifactId>spring-rabbit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.springframework</groupId><artifactId>spring-jms</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.springframework.graphql</groupId><artifactId>spring-graphql</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-inprocess</artifactId><version>${grpc.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId><version>${grpc.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -47,7 +47,8 @@ class JmsSignalsTest {
             assertThat(context.getBean(JmsListenerEndpointRegistry.class).getListenerContainers())
                     .singleElement()
                     .extracting(each -> ((AbstractMessageListenerContainer) each).getMessageListener())
-                    .isInstanceOf(JmsListenerTimer.class);
+                    .extracting(listener -> listener.getClass().getEnclosingClass())
+                    .isEqualTo(JmsListenerTimer.class);
         }
     }
 }

@@ -225,7 +225,7 @@ final class LibraryTimersTest {
         JmsListenerTimer.addTo(container, signals);
         JmsListenerTimer.addTo(container, signals);
 
-        while (inputs.hasNext()) container.deliver();
+        for (int i = 0; i < INPUTS.size(); i++) container.deliver();
         signals.tick(0);
 
         assertWork(WorkKind.MESSAGES, "the destination invoices");

@@ -33,13 +33,12 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.grpc.MetricCollectingServerInterceptor;
 import io.micrometer.core.instrument.binder.grpc.ObservationGrpcServerInterceptor;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
-import jakarta.jms.JMSException;
-import jakarta.jms.MessageConsumer;
-import jakarta.jms.Session;
+import jakarta.jms.TextMessage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,11 +46,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.MockConsumer;
@@ -72,7 +71,10 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.graphql.execution.GraphQlSource;
 import org.springframework.graphql.observation.GraphQlObservationInstrumentation;
+import org.springframework.jms.connection.SingleConnectionFactory;
+import org.springframework.jms.core.JmsTemplate;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
+import org.springframework.jms.listener.SessionAwareMessageListener;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.listener.CommonLoggingErrorHandler;
 import org.springframework.kafka.listener.ConcurrentMessageListenerContainer;
@@ -81,7 +83,7 @@ import org.springframework.kafka.listener.MessageListener;
 import org.springframework.kafka.support.TopicPartitionOffset;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
-/** Lets each library do work twice and fail once, and reads its own timers as the server does. The brokers are stubs. */
+/** Lets each library do work twice and fail once, and reads its own timers as the server does. Only JMS has a real broker. */
 final class LibraryTimersTest {
     private static final String BAD = "bad";
     private static final List<String> INPUTS = List.of("good", "good", BAD);
@@ -202,33 +204,33 @@ final class LibraryTimersTest {
         assertWork(WorkKind.MESSAGES, operation);
     }
 
-    private static final class JmsContainer extends DefaultMessageListenerContainer {
-        void deliver() throws JMSException {
-            setAcceptMessagesWhileStopping(true);
-            setExposeListenerSession(false);
-            doReceiveAndExecute(this, mock(Session.class), mock(MessageConsumer.class), null);
-        }
-
-        @Override
-        protected jakarta.jms.Message receiveMessage(MessageConsumer consumer) {
-            return mock(jakarta.jms.Message.class);
-        }
-    }
-
     @Test
-    void jmsListener() throws JMSException {
-        JmsContainer container = new JmsContainer();
-        Iterator<String> inputs = INPUTS.iterator();
-        container.setDestinationName("invoices");
-        container.setMessageListener((jakarta.jms.MessageListener) each -> handle(inputs.next()));
+    void jmsListener_whoseFailureSpringCountsAsASuccess() {
+        var broker = new SingleConnectionFactory(new ActiveMQConnectionFactory("vm://test?broker.persistent=false&broker.useJmx=false"));
         Signals signals = new Signals((measurements, lines) -> sent.addAll(measurements), Runnable::run, Duration.ofSeconds(10));
-        JmsListenerTimer.addTo(container, signals);
-        JmsListenerTimer.addTo(container, signals);
+        DefaultMessageListenerContainer container = new DefaultMessageListenerContainer();
+        container.setConnectionFactory(broker);
+        container.setDestinationName("invoices");
+        container.setObservationRegistry(observations);
+        container.setMessageListener(
+                (SessionAwareMessageListener<TextMessage>) (message, session) -> handle(message.getText()));
+        container.afterPropertiesSet();
+        container.start();
+        try {
+            JmsListenerTimer.addTo(container, signals);
+            JmsListenerTimer.addTo(container, signals);
+            INPUTS.forEach(each -> new JmsTemplate(broker).convertAndSend("invoices", each));
+            await().until(() -> meters.find("jms.message.process").tag("error", "none").timers().stream()
+                            .mapToLong(Timer::count)
+                            .sum()
+                    == INPUTS.size());
+            signals.tick(0);
 
-        for (int i = 0; i < INPUTS.size(); i++) container.deliver();
-        signals.tick(0);
-
-        assertWork(WorkKind.MESSAGES, "the destination invoices");
+            assertWork(WorkKind.MESSAGES, "the destination invoices");
+        } finally {
+            container.destroy();
+            broker.destroy();
+        }
     }
 
     /** Is called as a scheduled task. */

@@ -15,7 +15,8 @@ final class LogReport {
 
     /** Tells the server that a log without lines has no errors, until the result is run. */
     static Runnable announce(Signals signals) {
-        return signals.source(to -> to.accept(Measurement.now("attune_log_reported", Map.of(), Measurement.Gauge.of(1))));
+        return signals.source(
+                to -> to.accept(Measurement.now("attune_log_reported", Map.of(), Measurement.Gauge.of(1))));
     }
 
     /** Returns the lines that follow a message with an exception. */

@@ -61,7 +61,8 @@ final class Log4jSignalAppenderTest {
 
         assertThat(lines).extracting(LogLine::level).containsExactly("INFO", "ERROR");
         assertThat(lines.get(0).text()).isEqualTo("order 17 packed");
-        assertThat(lines.get(1).text()).startsWith("no carrier\njava.lang.IllegalStateException: away\n\tat dev.attune.");
+        assertThat(lines.get(1).text())
+                .startsWith("no carrier\njava.lang.IllegalStateException: away\n\tat dev.attune.");
         assertThat(measured).isEmpty();
     }
 

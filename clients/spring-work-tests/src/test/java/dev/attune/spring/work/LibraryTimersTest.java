@@ -116,7 +116,8 @@ final class LibraryTimersTest {
     private Period readWork() {
         TrafficLog log = new TrafficLog(Steps.DEFAULT, 0);
         TrafficRecorder recorder = new TrafficRecorder(log);
-        recorder.readOtherWork("a", List.of(Measurement.now("starts_total", Map.of(), Measurement.Counter.of(1))), true);
+        recorder.readOtherWork(
+                "a", List.of(Measurement.now("starts_total", Map.of(), Measurement.Counter.of(1))), true);
         log.advanceTo(2);
         List<Measurement> report = new ArrayList<>(sent);
         meters.collect(report::add);
@@ -144,12 +145,16 @@ final class LibraryTimersTest {
         MockConsumer<String, String> consumer = new MockConsumer<>(OffsetResetStrategy.EARLIEST);
         consumer.updateBeginningOffsets(Map.of(partition, 0L));
         consumer.schedulePollTask(() -> {
-            for (int i = 0; i < INPUTS.size(); i++) consumer.addRecord(new ConsumerRecord<>("topic", 0, i, "", INPUTS.get(i)));
+            for (int i = 0; i < INPUTS.size(); i++)
+                consumer.addRecord(new ConsumerRecord<>("topic", 0, i, "", INPUTS.get(i)));
         });
         var factory = new DefaultKafkaConsumerFactory<String, String>(Map.of()) {
             @Override
             public Consumer<String, String> createConsumer(
-                    @Nullable String group, @Nullable String prefix, @Nullable String suffix, @Nullable Properties more) {
+                    @Nullable String group,
+                    @Nullable String prefix,
+                    @Nullable String suffix,
+                    @Nullable Properties more) {
                 return consumer;
             }
         };
@@ -182,7 +187,6 @@ final class LibraryTimersTest {
             properties.setReceivedExchange("shop");
             executeListener(mock(Channel.class), new Message(input.getBytes(StandardCharsets.UTF_8), properties));
         }
-
     }
 
     @ParameterizedTest
@@ -206,8 +210,10 @@ final class LibraryTimersTest {
 
     @Test
     void jmsListener_whoseFailureSpringCountsAsASuccess() {
-        var broker = new SingleConnectionFactory(new ActiveMQConnectionFactory("vm://test?broker.persistent=false&broker.useJmx=false"));
-        Signals signals = new Signals((measurements, lines) -> sent.addAll(measurements), Runnable::run, Duration.ofSeconds(10));
+        var broker = new SingleConnectionFactory(
+                new ActiveMQConnectionFactory("vm://test?broker.persistent=false&broker.useJmx=false"));
+        Signals signals =
+                new Signals((measurements, lines) -> sent.addAll(measurements), Runnable::run, Duration.ofSeconds(10));
         DefaultMessageListenerContainer container = new DefaultMessageListenerContainer();
         container.setConnectionFactory(broker);
         container.setDestinationName("invoices");
@@ -240,7 +246,8 @@ final class LibraryTimersTest {
 
     @Test
     void scheduledTask() throws NoSuchMethodException {
-        Runnable task = new ScheduledMethodRunnable(this, getClass().getMethod("sendReports"), null, () -> observations);
+        Runnable task =
+                new ScheduledMethodRunnable(this, getClass().getMethod("sendReports"), null, () -> observations);
 
         task.run();
         task.run();
@@ -253,13 +260,15 @@ final class LibraryTimersTest {
     @Test
     void graphQl() {
         GraphQL graphQl = GraphQlSource.schemaResourceBuilder()
-                .schemaResources(new ByteArrayResource("type Query { echo(text: String): String }".getBytes(StandardCharsets.UTF_8)))
+                .schemaResources(new ByteArrayResource(
+                        "type Query { echo(text: String): String }".getBytes(StandardCharsets.UTF_8)))
                 .configureRuntimeWiring(LibraryTimersTest::wireEcho)
                 .instrumentation(List.of(new GraphQlObservationInstrumentation(observations)))
                 .build()
                 .graphQl();
 
-        for (String each : INPUTS) graphQl.execute(ExecutionInput.newExecutionInput("{ echo(text: \"" + each + "\") }"));
+        for (String each : INPUTS)
+            graphQl.execute(ExecutionInput.newExecutionInput("{ echo(text: \"" + each + "\") }"));
 
         assertWork(WorkKind.QUERIES, "the type query");
     }
@@ -290,7 +299,8 @@ final class LibraryTimersTest {
         ServerInterceptor interceptor = isObserved
                 ? new ObservationGrpcServerInterceptor(observations)
                 : new MetricCollectingServerInterceptor(meters);
-        MethodDescriptor<String, String> charge = MethodDescriptor.newBuilder(new TextMarshaller(), new TextMarshaller())
+        MethodDescriptor<String, String> charge = MethodDescriptor.newBuilder(
+                        new TextMarshaller(), new TextMarshaller())
                 .setType(MethodDescriptor.MethodType.UNARY)
                 .setFullMethodName("shop.Billing/Charge")
                 .build();
@@ -305,11 +315,16 @@ final class LibraryTimersTest {
                 }))
                 .build();
         String name = InProcessServerBuilder.generateName();
-        Server server = InProcessServerBuilder.forName(name).addService(service).intercept(interceptor).build().start();
+        Server server = InProcessServerBuilder.forName(name)
+                .addService(service)
+                .intercept(interceptor)
+                .build()
+                .start();
         ManagedChannel channel = InProcessChannelBuilder.forName(name).build();
         try {
             for (int i = 0; i < 2; i++)
-                assertThat(ClientCalls.blockingUnaryCall(channel, charge, CallOptions.DEFAULT, "good")).isEqualTo("good");
+                assertThat(ClientCalls.blockingUnaryCall(channel, charge, CallOptions.DEFAULT, "good"))
+                        .isEqualTo("good");
             assertThatThrownBy(() -> ClientCalls.blockingUnaryCall(channel, charge, CallOptions.DEFAULT, BAD))
                     .isInstanceOf(StatusRuntimeException.class);
 

@@ -17,7 +17,8 @@ public record HarmList(List<Entry> findings) {
             @JsonPropertyDescription("The figures before and after.") String figures,
             @JsonPropertyDescription("dies, unready, fails, rejects, abandoned, redirects, silent, slows or new-error")
                     String kind,
-            @JsonPropertyDescription("The work that is harmed, and that the chart counts: messages, calls, queries, runs or operations; absent for HTTP requests.")
+            @JsonPropertyDescription(
+                            "The work that is harmed, and that the chart counts: messages, calls, queries, runs or operations; absent for HTTP requests.")
                     @Nullable String work,
             @JsonPropertyDescription("Such as why the write was not undone automatically.") @Nullable String remark,
             @JsonPropertyDescription("The writes that took effect before the harm began, oldest first.")

@@ -8,4 +8,8 @@ import org.jspecify.annotations.Nullable;
 /** The metric settings of an application. They are stored in this form. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SignalSettingsResponse(
-        List<String> keep, Map<String, String> targets, String label, @Nullable String requests, @Nullable String work) {}
+        List<String> keep,
+        Map<String, String> targets,
+        String label,
+        @Nullable String requests,
+        @Nullable String work) {}

@@ -35,11 +35,13 @@ public final class IncidentRule {
         if (steps.isEmpty()) return Optional.empty();
         Reference recent = log.readReference(Math.min(step, log.step()) - COMPARED_STEPS);
         for (Period usual : listUsual(log, recent)) {
-            Optional<HarmRule.Found> found = HarmRule.ofLastMoments(recent.withUsual(usual), steps).find(log.errors());
+            Optional<HarmRule.Found> found =
+                    HarmRule.ofLastMoments(recent.withUsual(usual), steps).find(log.errors());
             if (found.isEmpty()) continue;
             Harm harm = found.get().harm();
             Period now = Period.sumNewest(steps, Math.max(found.get().stepsSinceOnset() + 1, recent.stepsPerReport()));
-            return Optional.of(new Incident(harm, now.select(harm.kind()).countServing() == 1 || HarmSpread.isConfined(harm, now, usual)));
+            return Optional.of(new Incident(
+                    harm, now.select(harm.kind()).countServing() == 1 || HarmSpread.isConfined(harm, now, usual)));
         }
         return Optional.empty();
     }
@@ -67,9 +69,11 @@ public final class IncidentRule {
      * gradually, and slowness does not count, because a longer timeout turns failures into slow successes.
      */
     static boolean hasCollapsedWith(TrafficLog log, long writeStep) {
-        Work before = Period.sumNewest(readBefore(log, writeStep), COMPARED_STEPS).total();
+        Work before =
+                Period.sumNewest(readBefore(log, writeStep), COMPARED_STEPS).total();
         // The reports of the next step may still begin before the write.
-        Work after = Period.sumNewest(readBefore(log, writeStep + REACTION_STEPS), COMPARED_STEPS).total();
+        Work after = Period.sumNewest(readBefore(log, writeStep + REACTION_STEPS), COMPARED_STEPS)
+                .total();
         double shareAfter = after.all() == 0 ? 0 : after.done() / after.all();
         return before.done() >= HarmRule.REQUESTS_MIN
                 && after.done() < COLLAPSE_SHARE * before.done()

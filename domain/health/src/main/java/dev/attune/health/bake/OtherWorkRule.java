@@ -80,9 +80,13 @@ public final class OtherWorkRule {
     static Optional<Found> findIncident(Reference reference, List<Period> steps) {
         Period now = Period.sumNewest(steps, INCIDENT_STEPS);
         return listRules(reference, steps)
-                .flatMap(rule -> rule.findOnOperations(each -> rule.findLoss(Symptom.FAILS, each, INCIDENT_STEPS)).stream())
+                .flatMap(rule ->
+                        rule.findOnOperations(each -> rule.findLoss(Symptom.FAILS, each, INCIDENT_STEPS)).stream())
                 .filter(each -> !each.harm().kind().isRetried()
-                        || now.select(each.harm().kind()).get(each.harm().subject()).done() == 0)
+                        || now.select(each.harm().kind())
+                                        .get(each.harm().subject())
+                                        .done()
+                                == 0)
                 .findFirst();
     }
 
@@ -129,7 +133,8 @@ public final class OtherWorkRule {
         for (int i = own.size() - 1; i >= 0 && newest.all() == 0; i--)
             newest = own.get(i).get(operation);
         if (symptom.count(newest) == 0) return Optional.empty();
-        return Window.find(own, reference.stepsPerReport(), stepsMin, eventsMin, each -> symptom.count(each.get(operation)));
+        return Window.find(
+                own, reference.stepsPerReport(), stepsMin, eventsMin, each -> symptom.count(each.get(operation)));
     }
 
     private int countEventsMin() {
@@ -196,7 +201,8 @@ public final class OtherWorkRule {
                     if (2 * figures.others.meanSeconds() > mean) return Optional.empty();
                     long count = Math.round(figures.now.timed());
                     return Optional.of(new Found(
-                            new Harm(Symptom.SLOWS, operation, List.of(), usual.meanSeconds(), mean, count, false, kind),
+                            new Harm(
+                                    Symptom.SLOWS, operation, List.of(), usual.meanSeconds(), mean, count, false, kind),
                             window.countStepsSinceOnset(step -> isSlow.test(step.get(operation)))));
                 });
     }
@@ -210,14 +216,27 @@ public final class OtherWorkRule {
     }
 
     private Optional<Found> findStop(String operation) {
-        double perStep = reference.usual().get(operation).done() / reference.usual().steps();
+        double perStep =
+                reference.usual().get(operation).done() / reference.usual().steps();
         if (reference.latest().get(operation).done() == 0) return Optional.empty();
         return Window.find(
-                        own, reference.stepsPerReport(), HarmRule.LASTING_STEPS, HarmRule.SILENCED_REQUESTS_MIN, any -> perStep)
+                        own,
+                        reference.stepsPerReport(),
+                        HarmRule.LASTING_STEPS,
+                        HarmRule.SILENCED_REQUESTS_MIN,
+                        any -> perStep)
                 .filter(window -> window.holds(operation, work -> work.all() == 0)
                         && window.holds(part -> part.isHeard() && part.knowsOperations() && !part.incomplete()))
                 .map(window -> new Found(
-                        new Harm(Symptom.SILENT, operation, List.of(), perStep * window.steps().size(), 0, 0, false, kind),
+                        new Harm(
+                                Symptom.SILENT,
+                                operation,
+                                List.of(),
+                                perStep * window.steps().size(),
+                                0,
+                                0,
+                                false,
+                                kind),
                         window.countStepsSinceOnset(step -> step.get(operation).all() == 0)));
     }
 
@@ -257,10 +276,13 @@ public final class OtherWorkRule {
         double expectSuccesses() {
             Period before = reference.usual();
             if (!reference.covers(operation))
-                return others.done() * canaries.size() / Period.sumNewest(all, steps).instances().names().size();
+                return others.done()
+                        * canaries.size()
+                        / Period.sumNewest(all, steps).instances().names().size();
             double expected = usual.done() * steps / before.steps();
             if (canaries.isEmpty()) return expected;
-            double share = before.limitTo(canaries).total().done() / before.total().done();
+            double share =
+                    before.limitTo(canaries).total().done() / before.total().done();
             return expected * (share > 0 ? share : Math.min(1, canaries.size() * before.steps() / before.exposure()));
         }
 
@@ -279,7 +301,8 @@ public final class OtherWorkRule {
 
         private double expectOtherFailures() {
             Period latest = reference.latest();
-            return scale(latest.total().errors() - latest.limitTo(canaries).total().errors(), latest);
+            return scale(
+                    latest.total().errors() - latest.limitTo(canaries).total().errors(), latest);
         }
 
         /**
@@ -290,8 +313,10 @@ public final class OtherWorkRule {
         boolean areFailuresNew(double growth) {
             if (!kind.isRetried()) return true;
             double before = growth * scale(reference.latest().get(operation).errors(), reference.latest());
-            if (now.done() > 0) before = Math.max(before, scale(reference.usual().get(operation).errors(), reference.usual()));
-            return now.errors() + others.errors() - before >= MOST * now.errors() || (now.done() == 0 && haveFailuresSpread());
+            if (now.done() > 0)
+                before = Math.max(before, scale(reference.usual().get(operation).errors(), reference.usual()));
+            return now.errors() + others.errors() - before >= MOST * now.errors()
+                    || (now.done() == 0 && haveFailuresSpread());
         }
 
         /** A poison message can move to another instance, but then the first one recovers. */

@@ -37,7 +37,8 @@ record OtherWorkSummary(Period usual, Period after) {
                 Work now = after.select(kind).get(operation);
                 Work before = usual.select(kind).get(operation);
                 boolean failedBefore = before.errors() > before.done();
-                if (now.errors() >= FAILURES_MIN && (now.done() == 0 || (now.errors() > now.done() && !failedBefore && !kind.isRetried())))
+                if (now.errors() >= FAILURES_MIN
+                        && (now.done() == 0 || (now.errors() > now.done() && !failedBefore && !kind.isRetried())))
                     return Optional.of(Math.round(now.errors()) + " of " + Math.round(now.all()) + " "
                             + kind.describe(operation.equals(Period.UNMATCHED) ? Period.ALL : operation)
                             + " failed, which began before the write or did not last");

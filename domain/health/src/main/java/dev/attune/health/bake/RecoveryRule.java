@@ -30,7 +30,8 @@ final class RecoveryRule {
         if (harm.symptom() == Symptom.UNREADY)
             return steps.size() >= STEPS_MIN
                     && Period.sumNewest(steps, STEPS_MIN).measureUnready() < HarmRule.UNREADY_SHARE;
-        if (harm.instances().isEmpty()) return isWell(harm, steps, each -> each.select(harm.kind()).get(harm.subject()));
+        if (harm.instances().isEmpty())
+            return isWell(harm, steps, each -> each.select(harm.kind()).get(harm.subject()));
         return harm.instances().stream()
                 .allMatch(name -> hasLeft(name, steps)
                         || isWell(harm, steps, each -> each.instances().get(name)));
@@ -42,7 +43,8 @@ final class RecoveryRule {
         boolean mostFail = now.total().all() >= REQUESTS_MIN
                 && 2 * (now.total().errors() + now.total().abandoned())
                         > now.total().all();
-        return (mostFail && !reference.covers(Period.ALL)) || new HarmRule(reference, steps).showsSymptom(now)
+        return (mostFail && !reference.covers(Period.ALL))
+                || new HarmRule(reference, steps).showsSymptom(now)
                 || OtherWorkRule.findOnAll(reference, steps).isPresent();
     }
 
@@ -50,7 +52,8 @@ final class RecoveryRule {
     static boolean isWidespread(Harm harm, List<Period> steps) {
         boolean isOfRoute = harm.kind() == WorkKind.REQUESTS && !harm.subject().isEmpty();
         if (isOfRoute || !harm.instances().isEmpty()) return false;
-        PackedTable<Work> instances = Period.sumNewest(steps, STEPS_MIN).select(harm.kind()).instances();
+        PackedTable<Work> instances =
+                Period.sumNewest(steps, STEPS_MIN).select(harm.kind()).instances();
         return switch (harm.symptom()) {
             case DIES, NEW_ERROR -> false;
             case SILENT -> true;

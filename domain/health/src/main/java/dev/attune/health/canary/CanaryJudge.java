@@ -161,7 +161,8 @@ public final class CanaryJudge {
 
     private static Set<String> listFailedGuards(StageReview review) {
         return listOpenGuards(review)
-                .filter(each -> each.verdict().rollsBack() && (MEASURING_GUARDS.contains(each.guard()) || OtherWorkGuard.isOwn(each)))
+                .filter(each -> each.verdict().rollsBack()
+                        && (MEASURING_GUARDS.contains(each.guard()) || OtherWorkGuard.isOwn(each)))
                 .map(GuardVerdict::guard)
                 .collect(Collectors.toSet());
     }
@@ -182,8 +183,7 @@ public final class CanaryJudge {
         Optional<String> own = wait.findOnTested(tested);
         Failure last = failure;
         if (last != null && last.isPrompt) {
-            if (own.isEmpty() && wait.haveSucceeded(last.canaries))
-                return new Decision(Result.FAILED, last.reason);
+            if (own.isEmpty() && wait.haveSucceeded(last.canaries)) return new Decision(Result.FAILED, last.reason);
             failure = new Failure(last.reason, last.canaries, last.guards, false);
         }
         Optional<String> obstacle = own.or(wait::findOnOthers).or(wait::findRestart);

@@ -43,8 +43,7 @@ public enum Visibility {
     private static boolean isBusy(Period period, WorkKind kind) {
         Work work = period.total();
         double judged = kind == WorkKind.REQUESTS ? work.all() : work.all() - work.unknown();
-        double expected =
-                judged / period.steps() / Math.max(1, period.countServing()) * CanaryRule.DEADLINE_STEPS;
+        double expected = judged / period.steps() / Math.max(1, period.countServing()) * CanaryRule.DEADLINE_STEPS;
         return expected >= (kind == WorkKind.RUNS ? RUNS_MIN : HarmRule.REQUESTS_MIN);
     }
 

@@ -21,9 +21,11 @@ import java.util.TreeSet;
  * @param isIdle whether requests that the canaries lack have just not arrived
  * @param otherWork how their work other than requests ends
  */
-public record CanaryCondition(List<String> unready, boolean isLasting, boolean isShared, boolean isIdle, OtherWorkGuard otherWork) {
+public record CanaryCondition(
+        List<String> unready, boolean isLasting, boolean isShared, boolean isIdle, OtherWorkGuard otherWork) {
     /** That of instances which report nothing about themselves. */
-    public static final CanaryCondition UNKNOWN = new CanaryCondition(List.of(), false, false, false, OtherWorkGuard.NONE);
+    public static final CanaryCondition UNKNOWN =
+            new CanaryCondition(List.of(), false, false, false, OtherWorkGuard.NONE);
 
     private static final int STEPS = 3;
 
@@ -58,7 +60,11 @@ public record CanaryCondition(List<String> unready, boolean isLasting, boolean i
                         !canaries.contains(each) && all.states().get(each).unready() > 0)
                 .count();
         return new CanaryCondition(
-                unready, steps.size() == length && 2 * lasting >= canaries.size(), 2 * unreadyOthers > others, false, otherWork);
+                unready,
+                steps.size() == length && 2 * lasting >= canaries.size(),
+                2 * unreadyOthers > others,
+                false,
+                otherWork);
     }
 
     /** If the others have taken over the requests of a canary whose readiness is unknown, a load balancer may have removed it. */

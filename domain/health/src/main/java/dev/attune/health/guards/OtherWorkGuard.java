@@ -51,9 +51,12 @@ public record OtherWorkGuard(List<Result> results, Optional<Harm> sharedHarm, bo
             List<Period> own = log.follow(kind, canaries, changedStep + 1);
             Work work = Period.total(own, Period::total);
             if (work.all() > work.unknown())
-                results.add(evaluate(kind, OtherWorkRule.ofCanaries(kind, before, steps, own, canaries), work, own.size()));
+                results.add(
+                        evaluate(kind, OtherWorkRule.ofCanaries(kind, before, steps, own, canaries), work, own.size()));
         }
-        boolean hasRequests = before.usual().total().all() + Period.total(steps, Period::total).all() > 0;
+        boolean hasRequests = before.usual().total().all()
+                        + Period.total(steps, Period::total).all()
+                > 0;
         return new OtherWorkGuard(
                 results,
                 OtherWorkRule.findOnAll(before, steps).map(HarmRule.Found::harm).filter(each -> !each.mayBeIdleness()),
@@ -78,16 +81,25 @@ public record OtherWorkGuard(List<Result> results, Optional<Harm> sharedHarm, bo
         for (Result each : results) {
             GuardVerdict tile = each.tile;
             stage = stage.with(tile, false);
-            if (!isBesideDeployment && each.symptom.filter(symptom -> isEnforced(symptom, guards)).isPresent())
-                stage = raise(stage, tile.verdict(), tile.reason());
+            if (!isBesideDeployment
+                    && each.symptom
+                            .filter(symptom -> isEnforced(symptom, guards))
+                            .isPresent()) stage = raise(stage, tile.verdict(), tile.reason());
         }
         Optional<Harm> shared = sharedHarm.filter(each -> isEnforced(each.symptom(), guards));
-        if (shared.isPresent() && stage.verdict().compareTo(Verdict.INCONCLUSIVE) <= 0 && review.concern() == Concern.NONE)
+        if (shared.isPresent()
+                && stage.verdict().compareTo(Verdict.INCONCLUSIVE) <= 0
+                && review.concern() == Concern.NONE)
             return new StageReview(
-                    raise(stage, Verdict.INCONCLUSIVE, "on all instances together, " + shared.get().describe()),
+                    raise(
+                            stage,
+                            Verdict.INCONCLUSIVE,
+                            "on all instances together, " + shared.get().describe()),
                     Concern.HELD,
                     review.charts());
-        if (replacesRequests && isEnforced(Symptom.SILENT, guards) && results.stream().noneMatch(Result::sawSuccess))
+        if (replacesRequests
+                && isEnforced(Symptom.SILENT, guards)
+                && results.stream().noneMatch(Result::sawSuccess))
             stage = stage.atLeast(Verdict.INCONCLUSIVE, "the canaries have completed too little work");
         return new StageReview(stage, review.concern(), review.charts());
     }

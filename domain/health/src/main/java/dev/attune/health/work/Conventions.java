@@ -52,7 +52,11 @@ public final class Conventions {
             // Spring's listeners, plain and observed
             timer(MESSAGES, "spring_kafka_listener", WorkLabels::nameKafkaListener, WorkLabels::readSpringResult),
             timer(MESSAGES, "spring_rabbitmq_listener", nameBy("queue", "queue"), WorkLabels::readSpringResult),
-            timer(MESSAGES, "spring_rabbit_listener", nameBy("listener", "spring_rabbit_listener_id"), WorkLabels::readSpringResult),
+            timer(
+                    MESSAGES,
+                    "spring_rabbit_listener",
+                    nameBy("listener", "spring_rabbit_listener_id"),
+                    WorkLabels::readSpringResult),
             // The starter's timer for JMS, because that of Spring hides failures
             timer(MESSAGES, "attune_jms_listener", nameBy("destination", "destination"), WorkLabels::readSpringResult),
             // Micrometer's two interceptors for gRPC
@@ -60,9 +64,17 @@ public final class Conventions {
             timer(CALLS, "grpc_server_processing_duration", WorkLabels::nameMethod, WorkLabels::readRpcStatus),
             // Spring's @Scheduled and GraphQL
             timer(RUNS, "tasks_scheduled_execution", WorkLabels::nameJob, WorkLabels::readSpringOutcome),
-            timer(QUERIES, "graphql_request", nameBy("type", "graphql_operation_type", "graphql_operation"), WorkLabels::readSpringOutcome),
+            timer(
+                    QUERIES,
+                    "graphql_request",
+                    nameBy("type", "graphql_operation_type", "graphql_operation"),
+                    WorkLabels::readSpringOutcome),
             // OpenTelemetry, and its older name for RPC
-            timer(MESSAGES, "messaging_process_duration", nameBy("destination", "messaging_destination_template", "messaging_destination_name"), WorkLabels::readErrorType),
+            timer(
+                    MESSAGES,
+                    "messaging_process_duration",
+                    nameBy("destination", "messaging_destination_template", "messaging_destination_name"),
+                    WorkLabels::readErrorType),
             timer(CALLS, "rpc_server_call_duration", WorkLabels::nameMethod, WorkLabels::readRpcCall),
             timer(CALLS, "rpc_server_duration", WorkLabels::nameMethod, WorkLabels::readRpcStatus));
 

@@ -171,14 +171,18 @@ final class OtherWorkRecorder {
 
     /** Returns a 64-bit FNV-1a hash, which stands for the name and labels at a fraction of their size. */
     private static long fingerprint(String metric, Map<String, String> labels) {
-        return (metric + labels).chars().asLongStream().reduce(0xcbf29ce484222325L, (hash, c) -> (hash ^ c) * 0x100000001b3L);
+        return (metric + labels)
+                .chars()
+                .asLongStream()
+                .reduce(0xcbf29ce484222325L, (hash, c) -> (hash ^ c) * 0x100000001b3L);
     }
 
     private void expire() {
         if (expiredStep == log.step()) return;
         expiredStep = log.step();
         senders.values().removeIf(each -> each.lastStep < log.step() - SILENT_STEPS_MAX);
-        seriesCount = senders.values().stream().mapToInt(each -> each.series.size()).sum();
+        seriesCount =
+                senders.values().stream().mapToInt(each -> each.series.size()).sum();
     }
 
     long bytes() {

@@ -147,7 +147,8 @@ public record Period(
         ToLongFunction<String> count = name -> kinds.stream()
                 .filter(kind -> select(kind).instances.get(name).all() > 0)
                 .count();
-        long most = Math.max(1, instances.names().stream().mapToLong(count).max().orElse(0));
+        long most =
+                Math.max(1, instances.names().stream().mapToLong(count).max().orElse(0));
         return instances.names().stream()
                 .filter(each -> count.applyAsLong(each) == most)
                 .toList();
@@ -193,7 +194,9 @@ public record Period(
 
     /** Returns the number of instances that had work. */
     public long countServing() {
-        return instances.names().stream().filter(each -> instances.get(each).all() > 0).count();
+        return instances.names().stream()
+                .filter(each -> instances.get(each).all() > 0)
+                .count();
     }
 
     /** Returns the number of instances that have reported their readiness. */
@@ -245,7 +248,15 @@ public record Period(
 
     Period withOperations(Map<String, Work> known) {
         return new Period(
-                steps, exposure, total, PackedTable.NO_WORK.with(known), true, instances, states, newErrors, incomplete);
+                steps,
+                exposure,
+                total,
+                PackedTable.NO_WORK.with(known),
+                true,
+                instances,
+                states,
+                newErrors,
+                incomplete);
     }
 
     long bytes() {

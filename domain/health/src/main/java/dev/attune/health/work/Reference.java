@@ -76,6 +76,13 @@ public record Reference(
     /** Returns the reference for a part of the application. */
     public Reference limitTo(UnaryOperator<Period> part) {
         return new Reference(
-                step, part.apply(usual), part.apply(latest), stepSeconds, stepsPerReport, longHistory, steady, steadyOperations);
+                step,
+                part.apply(usual),
+                part.apply(latest),
+                stepSeconds,
+                stepsPerReport,
+                longHistory,
+                steady,
+                steadyOperations);
     }
 }

@@ -312,9 +312,13 @@ public final class TrafficLog {
     /** An outage in the reference would hide the next harm. A write during one is compared with its latest steps instead. */
     private boolean isOutage(WorkKind kind, Work now) {
         // A few retried messages are usual, even if they are most of a step.
-        if (now.errors() < (kind.isRetried() ? OUTAGE_RETRIES_MIN : OUTAGE_FAILURES_MIN) || blocks.isEmpty()) return false;
-        Work usual = Period.total(blocks.stream().map(Block::period).toList(), each -> each.select(kind).total());
-        int usualSteps = blocks.stream().mapToInt(each -> each.period.select(kind).steps()).sum();
+        if (now.errors() < (kind.isRetried() ? OUTAGE_RETRIES_MIN : OUTAGE_FAILURES_MIN) || blocks.isEmpty())
+            return false;
+        Work usual = Period.total(blocks.stream().map(Block::period).toList(), each -> each.select(kind)
+                .total());
+        int usualSteps = blocks.stream()
+                .mapToInt(each -> each.period.select(kind).steps())
+                .sum();
         if (kind.isRetried() && 2 * now.done() * usualSteps > usual.done()) return false;
         return now.errors() / now.all() >= usual.errors() / usual.all() + OUTAGE_RISE;
     }

@@ -22,8 +22,8 @@ public record WorkTimer(
     static final String SUM = "_sum";
 
     private static final String LABEL = "([a-zA-Z_]\\w{0,99})";
-    private static final Pattern TEXT = Pattern.compile(
-            "([a-zA-Z_][\\w:]{0,199}), ?" + LABEL + "(!?=)([\\w.:-]{1,100})(?:, ?" + LABEL + ")?");
+    private static final Pattern TEXT =
+            Pattern.compile("([a-zA-Z_][\\w:]{0,199}), ?" + LABEL + "(!?=)([\\w.:-]{1,100})(?:, ?" + LABEL + ")?");
 
     /** Reads {@code METRIC,LABEL=FAILURE[,OPERATION_LABEL]}, or the same with {@code LABEL!=SUCCESS}. */
     public static WorkTimer parse(String text) {

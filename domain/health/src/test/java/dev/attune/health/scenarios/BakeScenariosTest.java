@@ -170,7 +170,7 @@ final class BakeScenariosTest {
             assertThat(each.verdict.result()).isEqualTo(BakeVerdict.Result.NO_HARM_SEEN);
             assertThat(each.verdict.detail())
                     .matches("[0-9]+ requests, 0% 5xx, [0-9]+ ms \\(before: 0% 5xx, [0-9]+ ms\\)"
- + "; no log arrived, so new errors were not checked");
+                            + "; no log arrived, so new errors were not checked");
             assertThat(each.seconds).isEqualTo(310);
         });
     }

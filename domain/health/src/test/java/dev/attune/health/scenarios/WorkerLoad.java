@@ -104,7 +104,8 @@ final class WorkerLoad {
         }
         if (event == Event.NIGHTLY_JOB && time == eventFrom)
             for (int i = 0; i < instances; i++)
-                timers.record(i, "tasks_scheduled_execution_seconds", labelJob("archive", random.nextBoolean()), 1, 900);
+                timers.record(
+                        i, "tasks_scheduled_execution_seconds", labelJob("archive", random.nextBoolean()), 1, 900);
     }
 
     private void consume(int partition, int time, boolean fails, Timers timers) {
@@ -138,22 +139,41 @@ final class WorkerLoad {
         double seconds = count * 0.02 * (1 + random.nextExponential());
         switch (library) {
             case KAFKA ->
-                timers.record(instance, "spring_kafka_listener_seconds", Map.of("name", "invoices-0", "result", result), count, seconds);
+                timers.record(
+                        instance,
+                        "spring_kafka_listener_seconds",
+                        Map.of("name", "invoices-0", "result", result),
+                        count,
+                        seconds);
             case RABBIT ->
-                timers.record(instance, "spring_rabbitmq_listener_seconds", Map.of("queue", "invoices", "result", result), count, seconds);
+                timers.record(
+                        instance,
+                        "spring_rabbitmq_listener_seconds",
+                        Map.of("queue", "invoices", "result", result),
+                        count,
+                        seconds);
             case GRPC ->
                 timers.record(
                         instance,
                         "grpc_server_seconds",
-                        Map.of("rpc_service", "Billing", "rpc_method", "Charge", "grpc_status_code", succeeds ? "OK" : "UNKNOWN"),
+                        Map.of(
+                                "rpc_service",
+                                "Billing",
+                                "rpc_method",
+                                "Charge",
+                                "grpc_status_code",
+                                succeeds ? "OK" : "UNKNOWN"),
                         count,
                         seconds);
-            case SCHEDULED -> timers.record(instance, "tasks_scheduled_execution_seconds", labelJob("poll", succeeds), count, seconds);
+            case SCHEDULED ->
+                timers.record(
+                        instance, "tasks_scheduled_execution_seconds", labelJob("poll", succeeds), count, seconds);
         }
     }
 
     private static Map<String, String> labelJob(String method, boolean succeeds) {
-        return Map.of("code_namespace", "shop.Outbox", "code_function", method, "outcome", succeeds ? "SUCCESS" : "ERROR");
+        return Map.of(
+                "code_namespace", "shop.Outbox", "code_function", method, "outcome", succeeds ? "SUCCESS" : "ERROR");
     }
 
     /** Draws from a Poisson distribution, or from its approximation for a large mean. */

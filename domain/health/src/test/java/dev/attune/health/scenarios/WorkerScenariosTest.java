@@ -47,7 +47,8 @@ final class WorkerScenariosTest {
             else if (stage.result() != CanaryJudge.Result.PASSED || baked.result() != BakeVerdict.Result.NO_HARM_SEEN)
                 unjudged++;
         }
-        System.out.println(RUNS + " harmless writes: " + unjudged + " not judged, " + alarms.size() + " alarms " + alarms);
+        System.out.println(
+                RUNS + " harmless writes: " + unjudged + " not judged, " + alarms.size() + " alarms " + alarms);
         assertThat(alarms).hasSizeLessThanOrEqualTo(RUNS / 100);
         assertThat(unjudged).isLessThanOrEqualTo(RUNS / 10);
     }
@@ -82,8 +83,10 @@ final class WorkerScenariosTest {
     private static SimulatedWorker.Load consumeUntil(int end) {
         return (time, isBroken, timers) -> {
             for (int i = 0; i < 2; i++) {
-                timers.record(i, "spring_kafka_listener_seconds", Map.of("name", "clicks-0", "result", "success"), 500, 1);
-                Map<String, String> labels = Map.of("name", "invoices-" + i, "result", isBroken[i] ? "failure" : "success");
+                timers.record(
+                        i, "spring_kafka_listener_seconds", Map.of("name", "clicks-0", "result", "success"), 500, 1);
+                Map<String, String> labels =
+                        Map.of("name", "invoices-" + i, "result", isBroken[i] ? "failure" : "success");
                 if (time < end) timers.record(i, "spring_kafka_listener_seconds", labels, 1, 0.1);
             }
         };
@@ -115,8 +118,9 @@ final class WorkerScenariosTest {
         SimulatedWorker worker = startConsumers(true, HOUR);
 
         assertThat(worker.runBake(worker.release(false)).detail())
-                .isEqualTo("45000 requests, 0% 5xx, 40 ms (before: 0% 5xx, 40 ms); 300600 messages, 0% failed (before: 0%)"
-                        + "; no log arrived, so new errors were not checked");
+                .isEqualTo(
+                        "45000 requests, 0% 5xx, 40 ms (before: 0% 5xx, 40 ms); 300600 messages, 0% failed (before: 0%)"
+                                + "; no log arrived, so new errors were not checked");
     }
 
     @Test
@@ -134,7 +138,8 @@ final class WorkerScenariosTest {
 
         assertThat(withListeners.runProtected(2, false)).isEqualTo(without.runProtected(2, false));
         assertThat(withListeners.seconds()).isEqualTo(without.seconds());
-        assertThat(startConsumers(false, HISTORY).runProtected(2, false).result()).isNotEqualTo(CanaryJudge.Result.PASSED);
+        assertThat(startConsumers(false, HISTORY).runProtected(2, false).result())
+                .isNotEqualTo(CanaryJudge.Result.PASSED);
     }
 
     @Test

@@ -36,7 +36,8 @@ final class OtherWorkRecorderTest {
     }
 
     private static Measurement observe(String name, Map<String, String> labels, double count, boolean cumulative) {
-        return Measurement.now(name, labels, Measurement.Histogram.of(new double[] {2}, new double[] {count}, cumulative));
+        return Measurement.now(
+                name, labels, Measurement.Histogram.of(new double[] {2}, new double[] {count}, cumulative));
     }
 
     /** The first seven rows have the labels of OpenTelemetry's Java agent 2.34. */
@@ -59,14 +60,16 @@ final class OtherWorkRecorderTest {
             jobs_seconds | result=sent | OPERATIONS | jobs_seconds | DONE
             jobs_seconds | job=mail | OPERATIONS | the job mail | UNKNOWN
             """)
-    void aSeriesHasAnOperationAndAnOutcome(String name, String text, WorkKind kind, String operation, WorkOutcome outcome) {
+    void aSeriesHasAnOperationAndAnOutcome(
+            String name, String text, WorkKind kind, String operation, WorkOutcome outcome) {
         recorder.nameWork(WorkTimer.parse("jobs_seconds,result=failed,job"));
         Map<String, String> labels = new TreeMap<>();
         for (String each : text.split(" ", -1)) labels.put(each.split("=", 2)[0], each.split("=", 2)[1]);
 
         Period found = report(true, observe(name, labels, 500, false));
 
-        assertThat(found.select(kind).get(operation)).isEqualTo(Work.of(outcome, 500, name.endsWith("_milliseconds") ? 1 : 1_000));
+        assertThat(found.select(kind).get(operation))
+                .isEqualTo(Work.of(outcome, 500, name.endsWith("_milliseconds") ? 1 : 1_000));
     }
 
     @Test
@@ -78,23 +81,30 @@ final class OtherWorkRecorderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"jobs_seconds", "jobs_seconds,result", "jobs_seconds,result=", "jobs.seconds,a=b", "a,b=c,d,e"})
+    @ValueSource(
+            strings = {"jobs_seconds", "jobs_seconds,result", "jobs_seconds,result=", "jobs.seconds,a=b", "a,b=c,d,e"})
     void aTimerWithoutAFailureIsRefused(String text) {
-        assertThatIllegalArgumentException().isThrownBy(() -> WorkTimer.parse(text)).withMessageContaining("as in");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> WorkTimer.parse(text))
+                .withMessageContaining("as in");
     }
 
     @Test
     void healthChecksAreNoWork() {
         Map<String, String> labels = Map.of("rpc_service", "grpc.health.v1.Health", "grpc_status_code", "OK");
 
-        assertThat(report(true, observe("grpc_server_seconds", labels, 5, false)).listKinds()).isEmpty();
+        assertThat(report(true, observe("grpc_server_seconds", labels, 5, false))
+                        .listKinds())
+                .isEmpty();
     }
 
     @Test
     void countersCountTheirIncrease_andALaterSeriesAllOfIt() {
         assertThat(countMessages(count(SUCCESS, 900))).isZero();
-        assertThat(countMessages(observe(KAFKA, SUCCESS, 5, false), count(SUCCESS, 905))).isEqualTo(5);
-        assertThat(countMessages(count(Map.of("name", "invoices-0", "result", "failure"), 7))).isEqualTo(7);
+        assertThat(countMessages(observe(KAFKA, SUCCESS, 5, false), count(SUCCESS, 905)))
+                .isEqualTo(5);
+        assertThat(countMessages(count(Map.of("name", "invoices-0", "result", "failure"), 7)))
+                .isEqualTo(7);
         assertThat(countMessages(count(SUCCESS, 3))).as("a restart").isEqualTo(3);
     }
 

@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  *     usual names
  * @param work the timer of the application's own work, as {@link WorkTimer#parse} reads it; empty for none
  */
-public record SignalSettings(List<String> keep, SortedMap<String, URI> targets, String label, String requests, String work) {
+public record SignalSettings(
+        List<String> keep, SortedMap<String, URI> targets, String label, String requests, String work) {
     /** The default settings. */
     public static final SignalSettings NONE = new SignalSettings(List.of(), Collections.emptySortedMap(), "", "", "");
 
@@ -89,7 +90,8 @@ public record SignalSettings(List<String> keep, SortedMap<String, URI> targets, 
     SignalSettingsResponse json() {
         Map<String, String> addresses = new TreeMap<>();
         targets.forEach((instance, address) -> addresses.put(instance, address.toString()));
-        return new SignalSettingsResponse(keep, addresses, label, requests.isEmpty() ? null : requests, work.isEmpty() ? null : work);
+        return new SignalSettingsResponse(
+                keep, addresses, label, requests.isEmpty() ? null : requests, work.isEmpty() ? null : work);
     }
 
     /** Reads new settings, whose patterns have a total limit that stored settings may exceed. */

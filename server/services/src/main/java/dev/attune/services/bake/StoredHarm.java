@@ -45,6 +45,14 @@ record StoredHarm(
     }
 
     Harm toHarm() {
-        return new Harm(symptom == null ? kind : symptom, subject, instances, before, after, count, sure, work == null ? WorkKind.REQUESTS : work);
+        return new Harm(
+                symptom == null ? kind : symptom,
+                subject,
+                instances,
+                before,
+                after,
+                count,
+                sure,
+                work == null ? WorkKind.REQUESTS : work);
     }
 }

@@ -377,7 +377,9 @@ final class CrashDetectorTest {
 
     private boolean isReportedAsRestarted() {
         Bytes key = CrashReport.key(new InstanceScope("prod", "orders"));
-        return CrashReport.decode(store.one(key, ReadLevel.LINEARIZABLE).orElseThrow().value()).restarted();
+        return CrashReport.decode(
+                        store.one(key, ReadLevel.LINEARIZABLE).orElseThrow().value())
+                .restarted();
     }
 
     @ParameterizedTest

@@ -493,7 +493,14 @@ final class BakeRunnerTest {
 
         leader.connected.clear();
         var crash = new CrashReport(
-                "orders", new CrashReport.Suspect(ORDERS, 2, time, false, write, time), List.of(time), 3, 3, 2, null, false);
+                "orders",
+                new CrashReport.Suspect(ORDERS, 2, time, false, write, time),
+                List.of(time),
+                3,
+                3,
+                2,
+                null,
+                false);
         leader.store.run(new Operation.Txn(
                 List.of(),
                 List.of(Operation.Put.of(CrashReport.key(new InstanceScope("prod", "orders")), Records.write(crash))),

@@ -383,9 +383,10 @@ public final class SignalCommands {
 
         @Override
         public Integer call() {
-            ApiRequest request = keep.isEmpty() && targets.isEmpty() && label == null && requests == null && work == null && !clear
-                    ? ApiRequest.get(which.path().resolve("settings"))
-                    : ApiRequest.json("PUT", which.path().resolve("settings"), mergeOptions());
+            ApiRequest request =
+                    keep.isEmpty() && targets.isEmpty() && label == null && requests == null && work == null && !clear
+                            ? ApiRequest.get(which.path().resolve("settings"))
+                            : ApiRequest.json("PUT", which.path().resolve("settings"), mergeOptions());
             context.answer(context.client().call(request, SignalSettingsResponse.class), answer -> {
                 Table table = Table.of("SETTING", "VALUE");
                 answer.keep().forEach(each -> table.row("keep", each));

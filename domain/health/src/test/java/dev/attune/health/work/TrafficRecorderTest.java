@@ -80,6 +80,7 @@ final class TrafficRecorderTest {
                         1L,
                         new BakeVerdict(
                                 BakeVerdict.Result.NO_HARM_SEEN,
-                                "600 requests, 0% 5xx, 50 ms (before: 0% 5xx, 50 ms)")));
+                                "600 requests, 0% 5xx, 50 ms (before: 0% 5xx, 50 ms)"
+                                        + "; no log arrived, so new errors were not checked")));
     }
 }

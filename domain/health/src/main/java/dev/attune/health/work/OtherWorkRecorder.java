@@ -1,11 +1,10 @@
 package dev.attune.health.work;
 
 import dev.attune.model.signal.Measurement;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +23,7 @@ final class OtherWorkRecorder {
     private static final Map<String, Metric> USUAL = index(Conventions.OTHER_WORK.stream());
 
     private final TrafficLog log;
-    private final Map<String, Sender> senders = new HashMap<>();
+    private final Map<String, Sender> senders = new TreeMap<>();
     private Map<String, Metric> metrics = USUAL;
     private int seriesCount;
     private long expiredStep;
@@ -33,7 +32,7 @@ final class OtherWorkRecorder {
     private record Metric(WorkTimer timer, String histogram) {}
 
     private static final class Sender {
-        final Map<Long, Totals> series = new HashMap<>();
+        final Map<Long, Totals> series = new TreeMap<>();
         long firstStep;
         long lastStep;
     }
@@ -51,13 +50,13 @@ final class OtherWorkRecorder {
     }
 
     private static Map<String, Metric> index(Stream<WorkTimer> timers) {
-        Map<String, Metric> index = new HashMap<>();
+        Map<String, Metric> index = new TreeMap<>();
         timers.forEach(timer -> {
             for (String name : timer.names())
                 for (String suffix : List.of("", WorkTimer.COUNT, WorkTimer.SUM))
                     index.put(name + suffix, new Metric(timer, name));
         });
-        return index;
+        return Map.copyOf(index);
     }
 
     /** Sets the application's own timer; null for none. */
@@ -67,7 +66,7 @@ final class OtherWorkRecorder {
     }
 
     Set<String> listMetrics() {
-        return Collections.unmodifiableSet(metrics.keySet());
+        return metrics.keySet();
     }
 
     /** Frees its memory. The next report of each instance then only shows where its counters stand. */

@@ -323,8 +323,9 @@ public final class TrafficLog {
         return now.errors() / now.all() >= usual.errors() / usual.all() + OUTAGE_RISE;
     }
 
+    /** Reports every 15 seconds leave some steps empty, and so count as two steps. */
     private int countStepsPerReport() {
-        return gaps == 0 ? 1 : (int) Math.min(MINUTE_STEPS, Math.round(gapSteps / gaps));
+        return gaps == 0 ? 1 : (int) Math.min(MINUTE_STEPS, Math.round(gapSteps / gaps + 0.1));
     }
 
     public ErrorHistory errors() {
@@ -358,8 +359,13 @@ public final class TrafficLog {
 
     /** Returns the newest finished steps that have a number from this one on, oldest first, and goes on retaining them. */
     public List<Period> readSince(long first) {
-        recordedUntilStep = step + SINGLE_STEPS;
+        retainSteps();
         return select(first, step);
+    }
+
+    /** Retains single steps for the next 90 seconds. */
+    public void retainSteps() {
+        recordedUntilStep = step + SINGLE_STEPS;
     }
 
     /** Returns the finished steps of the last 90 seconds, oldest first. */

@@ -324,6 +324,13 @@ public final class SignalStore {
             for (Series series : index.listOf(instance)) series.end(steps.at(nowMillis));
     }
 
+    /** Removes all series of an instance, so that its past can be ingested again. */
+    public void forget(String instance) {
+        stored.index.listOf(instance).forEach(stored.index::remove);
+        stored.requests.forget(instance);
+        stored.reporting.interrupt(instance);
+    }
+
     /** Returns the series that answer a selector. */
     List<Series> select(Selector selector, ConnectedInstances fleet) {
         return finder.find(selector, fleet, null).toList();

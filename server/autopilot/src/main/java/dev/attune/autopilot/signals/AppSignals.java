@@ -51,7 +51,10 @@ final class AppSignals {
     private static final long LINE_FUTURE_MILLIS_MAX = 120_000;
     private static final int SOURCES_MAX = 2_000;
     private static final long SILENT_MILLIS = 3_600_000;
+    // Senders commonly report once a minute or more often.
+    private static final int SILENT_STEPS_MAX = 9;
     private static final int WATCHES_MAX = 32;
+    private static final int AMBIGUOUS_MAX = 20;
     private static final int BASE_BYTES = 8 << 10;
     private static final int SOURCE_BYTES = 400;
 
@@ -70,8 +73,13 @@ final class AppSignals {
     private final Map<String, String> templateLevels = new HashMap<>();
     private final CanaryErrors canaryErrors = new CanaryErrors();
     private final Deployments deployments;
-    private final TrafficLog traffic;
-    private final TrafficRecorder recorder;
+    private final SenderClaims claims;
+    // When each sender last matched more than one instance, or had a rival.
+    private final Map<String, Long> ambiguous = new HashMap<>();
+    // The instances whose series are imported.
+    private final Set<String> imported = new HashSet<>();
+    private TrafficLog traffic;
+    private TrafficRecorder recorder;
     // When each log sender without a connection was last seen. Nothing reports that such a sender has left.
     private final Map<String, Long> unconnected = new HashMap<>();
     private long logCounterBytes;
@@ -93,6 +101,7 @@ final class AppSignals {
         this.templates = new LogTemplates(name);
         this.logs = new LogSignals(templates);
         this.deployments = new Deployments(nowMillis);
+        this.claims = new SenderClaims(steps.times(SILENT_STEPS_MAX));
         this.traffic = new TrafficLog(steps, steps.at(nowMillis));
         this.recorder = new TrafficRecorder(traffic);
         store.passRequestsTo(recorder);
@@ -105,6 +114,79 @@ final class AppSignals {
         return sinceMillis;
     }
 
+    /** Returns the instance that has sent a batch; empty unless there is exactly one. */
+    synchronized Optional<String> identify(SignalBatch batch, Roster.Candidates candidates, long nowMillis) {
+        if (candidates.ids().isEmpty()) return Optional.empty();
+        String instance = candidates.ids().get(0);
+        String sender = batch.source().instance();
+        boolean isClear = candidates.ids().size() == 1;
+        if (isClear && !batch.measurements().isEmpty()) {
+            if (candidates.isCertain()) claims.noteOwn(instance, nowMillis);
+            else isClear = claims.admit(instance, sender.isEmpty() ? instance : sender, nowMillis);
+        }
+        if (!isClear && ambiguous.size() < AMBIGUOUS_MAX) ambiguous.put(sender, nowMillis);
+        return isClear ? Optional.of(instance) : Optional.empty();
+    }
+
+    /** Returns which of the connected instances have sent metrics recently. */
+    synchronized MetricCoverage readCoverage(List<String> connected, long nowMillis) {
+        Set<String> heard = new HashSet<>();
+        List<String> unmatched = new ArrayList<>();
+        for (SenderStatus each : sources.values()) {
+            if (each.lastMillis() < nowMillis - store.steps().times(SILENT_STEPS_MAX)) continue;
+            if (each.joined()) heard.add(each.instance());
+            else if (!each.instance().isEmpty() && !ambiguous.containsKey(each.instance()))
+                unmatched.add(each.instance());
+        }
+        heard.retainAll(new HashSet<>(connected));
+        return new MetricCoverage(heard, unmatched, List.copyOf(ambiguous.keySet()), "", false);
+    }
+
+    /** Replaces the imported metrics with these reports, which are the oldest first. */
+    synchronized void replay(List<ImportedReport> reports, Room room, long nowMillis) {
+        imported.forEach(store::forget);
+        imported.clear();
+        long first = reports.isEmpty() ? nowMillis : reports.get(0).atMillis();
+        traffic = new TrafficLog(store.steps(), store.steps().at(first));
+        recorder = new TrafficRecorder(traffic);
+        recorder.nameRequests(requests);
+        recorder.nameWork(work.isEmpty() ? null : WorkTimer.parse(work));
+        store.passRequestsTo(recorder);
+        append(reports, room, nowMillis);
+    }
+
+    /** Ingests imported reports as if each had arrived at its time. */
+    synchronized void append(List<ImportedReport> reports, Room room, long nowMillis) {
+        heardMillis = nowMillis;
+        store.limitGrowth(room);
+        traffic.recordRoutes(room.kept() > 0);
+        for (ImportedReport report : reports) {
+            String instance = report.instance();
+            if (report.isFirst()) store.forget(instance);
+            imported.add(instance);
+            // A judge may be in the middle of reading these steps.
+            traffic.retainSteps();
+            traffic.advanceTo(store.steps().at(report.atMillis()));
+            traffic.noteReport(instance);
+            recorder.readGauges(instance, report.measurements());
+            recorder.readOtherWork(instance, report.measurements(), room.kept() > 0);
+            for (Measurement each : report.measurements()) offer(each, instance, report.atMillis());
+        }
+    }
+
+    /** Removes the imported metrics. */
+    synchronized void endImport(Room room, long nowMillis) {
+        if (!imported.isEmpty()) replay(List.of(), room, nowMillis);
+    }
+
+    /** Returns the names of the metrics in which the application says that it measures its work. */
+    synchronized List<String> listOwnTimers() {
+        List<String> names = new ArrayList<>();
+        if (requests != null) names.add(requests.name());
+        if (!work.isEmpty()) names.addAll(WorkTimer.parse(work).names());
+        return names;
+    }
+
     /**
      * Ingests a batch.
      *
@@ -113,6 +195,7 @@ final class AppSignals {
      */
     synchronized IngestResult take(SignalBatch batch, String instance, boolean joined, Room room, long nowMillis) {
         heardMillis = nowMillis;
+        if (!instance.isEmpty()) endImport(room, nowMillis);
         store.limitGrowth(room);
         traffic.advanceTo(store.steps().at(nowMillis));
         traffic.recordRoutes(room.kept() > 0);
@@ -214,6 +297,8 @@ final class AppSignals {
         recorder.noteTimers(() -> store.metricNames(nowMillis));
         droppedMetrics = store.listDroppedMetrics(nowMillis - DROPPED_MILLIS);
         canaryErrors.expire(nowMillis);
+        claims.expire(nowMillis);
+        ambiguous.values().removeIf(each -> each < nowMillis - store.steps().times(SILENT_STEPS_MAX));
         unconnected.entrySet().removeIf(each -> {
             boolean silent = each.getValue() < nowMillis - SILENT_MILLIS;
             if (silent) logs.forget(each.getKey());
@@ -241,6 +326,7 @@ final class AppSignals {
                 + traffic.bytes()
                 + recorder.bytes()
                 + deployments.bytes()
+                + claims.bytes()
                 + (SOURCE_BYTES + 3L * idLengthMax) * sources.size();
     }
 

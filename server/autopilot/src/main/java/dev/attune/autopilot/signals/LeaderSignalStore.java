@@ -14,6 +14,7 @@ import dev.attune.signals.series.SignalStore.Plausible;
 import dev.attune.signals.series.SignalStore.Room;
 import dev.attune.signals.series.Steps;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -60,6 +61,7 @@ public final class LeaderSignalStore {
     private final ConcurrentSkipListMap<SignalScope, AppSignals> applications = new ConcurrentSkipListMap<>();
     private final Map<SignalScope, SortedMap<String, ComparisonSide>> compared = new ConcurrentHashMap<>();
     private final AtomicLong since = new AtomicLong(Long.MAX_VALUE);
+    private volatile MetricImport imports = MetricImport.NONE;
 
     LeaderSignalStore(Roster roster, Steps steps, MemoryPool memory, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -227,8 +229,67 @@ public final class LeaderSignalStore {
         return List.copyOf(applications.keySet());
     }
 
+    /** Sets where the metrics of applications that send none come from. */
+    public void importWith(MetricImport source) {
+        imports = source;
+    }
+
+    public MetricImport imports() {
+        return imports;
+    }
+
+    /** Imports the metrics of those applications that send none. Blocks for less than two seconds. */
+    public void prepare(Collection<SignalScope> scopes, long nowMillis) {
+        imports.prepare(scopes, nowMillis);
+    }
+
+    /** Returns which instances have metrics. Call {@link #prepare} first. */
+    public MetricCoverage readCoverage(SignalScope scope, long nowMillis) {
+        return imports.readCoverage(scope)
+                .orElseGet(() -> application(scope).readCoverage(roster.connected(scope), nowMillis));
+    }
+
+    /** Returns whether an application has sent nothing for ten minutes. A new leader does not know that yet. */
+    public boolean sendsNothing(SignalScope scope, long nowMillis) {
+        AppSignals signals = applications.get(scope);
+        return since.get() <= nowMillis - steps.times(LeaderSurvey.HISTORY_STEPS)
+                && (signals == null || signals.reportedMillis() < nowMillis - steps.scale(SILENT_MILLIS));
+    }
+
+    /** Returns the names of an application's connected instances. */
+    public List<InstanceNames> listNames(SignalScope scope) {
+        return roster.listNames(scope);
+    }
+
+    /** Returns the metrics of work that an application's settings name. */
+    public List<String> listOwnTimers(SignalScope scope) {
+        AppSignals signals = applications.get(scope);
+        return signals == null ? List.of() : signals.listOwnTimers();
+    }
+
+    /**
+     * Ingests imported reports, oldest first, unless the application sends its own.
+     *
+     * @param replaces whether they replace all that were imported before
+     */
+    public void importReports(SignalScope scope, List<ImportedReport> reports, boolean replaces, long nowMillis) {
+        AppSignals signals = find(scope, nowMillis);
+        if (signals == null) return;
+        synchronized (signals) {
+            if (!sendsNothing(scope, nowMillis)) return;
+            if (replaces) grow(signals, room -> signals.replay(reports, room, nowMillis));
+            else grow(signals, room -> signals.append(reports, room, nowMillis));
+        }
+    }
+
+    /** Removes the imported metrics of an application. */
+    public void endImport(SignalScope scope, long nowMillis) {
+        AppSignals signals = applications.get(scope);
+        if (signals != null) grow(signals, room -> signals.endImport(room, nowMillis));
+    }
+
     /** Returns the applications that have connected instances. */
-    List<SignalScope> listConnected() {
+    public List<SignalScope> listConnected() {
         return roster.scopes();
     }
 
@@ -252,7 +313,7 @@ public final class LeaderSignalStore {
                             batch.measurements().size()),
                     0,
                     batch.lines().size());
-        Optional<String> joined = roster.find(batch.source());
+        Optional<String> joined = signals.identify(batch, roster.find(batch.source()), nowMillis);
         long before = signals.bytes();
         IngestResult taken = signals.take(
                 batch, joined.orElse(batch.source().instance()), joined.isPresent(), room(before), nowMillis);

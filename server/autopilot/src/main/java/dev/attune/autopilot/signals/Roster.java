@@ -11,13 +11,18 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +31,9 @@ import org.slf4j.LoggerFactory;
 final class Roster {
     private static final Logger LOG = LoggerFactory.getLogger(Roster.class);
     private static final String ENDS_WITH_ID = "service.instance.id";
+    private static final List<String> NAME_LABELS = List.of("k8s.pod.name", "host.name", ENDS_WITH_ID);
+    private static final List<String> ADDRESS_LABELS = List.of("k8s.pod.ip", "host.ip");
+    private static final Pattern SLOT = Pattern.compile(":[0-9]{1,3}$");
     private static final int SENDER_BYTES = 300;
     private static final int ENTRY_BYTES = 32;
     // Labels up to this size are never dropped.
@@ -44,6 +52,19 @@ final class Roster {
 
     /** One instance, with one of the nodes that it is connected to. */
     private record Joined(String node, List<Sender> connections) {
+        Stream<String> stream(Function<Sender, String> field) {
+            return connections.stream()
+                    .map(field)
+                    .filter(each -> !each.isEmpty())
+                    .map(each -> each.toLowerCase(Locale.ROOT));
+        }
+
+        Stream<String> streamNames() {
+            // Further processes on a host have ids such as HOST:2.
+            return Stream.concat(
+                    stream(each -> SLOT.matcher(each.id()).replaceFirst("")), connections.stream().flatMap(each -> readValues(each.labels(), NAME_LABELS)));
+        }
+
         Joined plus(Joined other) {
             return new Joined(
                     node,
@@ -106,7 +127,7 @@ final class Roster {
                             each -> !isOfOne(each.getKey()) && !each.getValue().startsWith(":"));
             long labelBytes = HeapSizes.estimate(labels);
             if (labelBytes > USUAL_LABEL_BYTES && !memory.admitOptional(labelBytes)) labels.clear();
-            Sender compact = new Sender(sender.id(), sender.ip(), labels, share(sender.releases()));
+            Sender compact = new Sender(sender.id(), sender.ip(), labels, share(sender.releases()), sender.peer());
             results.resize(results.bytes() + estimateSender(compact));
             return compact;
         }
@@ -131,7 +152,8 @@ final class Roster {
         return SENDER_BYTES
                 + HeapSizes.estimate(sender.labels())
                 + sender.id().length()
-                + sender.ip().length();
+                + sender.ip().length()
+                + sender.peer().length();
     }
 
     private static long estimateReleases(Map<String, Long> releases) {
@@ -165,20 +187,50 @@ final class Roster {
     }
 
     /**
-     * Identifies a sender: the instance with its id, or else the only instance with an identifying label that matches
-     * the sender's attributes. Empty if there is no such instance.
+     * The instances that a sender may be.
+     *
+     * @param isCertain whether it has their id or an identifying label, and not only their name or address
      */
-    synchronized Optional<String> find(SignalOrigin source) {
-        SortedMap<String, Joined> all = byScope.get(source.scope());
-        if (all == null) return Optional.empty();
-        if (all.containsKey(source.instance())) return Optional.of(source.instance());
-        String found = "";
-        for (Map.Entry<String, Joined> each : all.entrySet()) {
-            if (!recognises(each.getValue(), source)) continue;
-            if (!found.isEmpty()) return Optional.empty();
-            found = each.getKey();
-        }
-        return found.isEmpty() ? Optional.empty() : Optional.of(found);
+    record Candidates(List<String> ids, boolean isCertain) {}
+
+    /** Identifies a sender by the first of these that fits any instance: its id, a label, its pod or host name, and its address. */
+    synchronized Candidates find(SignalOrigin source) {
+        SortedMap<String, Joined> all = byScope.getOrDefault(source.scope(), Collections.emptySortedMap());
+        if (all.containsKey(source.instance())) return new Candidates(List.of(source.instance()), true);
+        List<String> found = select(all, each -> recognises(each, source));
+        if (!found.isEmpty()) return new Candidates(found, true);
+        Set<String> names = InstanceNames.listForms(source.instance());
+        readValues(source.attributes(), NAME_LABELS).forEach(names::add);
+        found = select(all, each -> each.streamNames().anyMatch(names::contains));
+        if (!found.isEmpty()) return new Candidates(found, false);
+        Set<String> addresses = new HashSet<>(names);
+        readValues(source.attributes(), ADDRESS_LABELS).forEach(addresses::add);
+        return new Candidates(select(all, each -> each.stream(Sender::ip).anyMatch(addresses::contains)), false);
+    }
+
+    private static List<String> select(SortedMap<String, Joined> all, Predicate<Joined> test) {
+        return all.entrySet().stream()
+                .filter(each -> test.test(each.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static Stream<String> readValues(Map<String, String> labels, List<String> keys) {
+        return keys.stream()
+                .map(each -> labels.getOrDefault(each, "").toLowerCase(Locale.ROOT))
+                .filter(each -> !each.isEmpty());
+    }
+
+    /** Returns the names of an application's instances. */
+    synchronized List<InstanceNames> listNames(SignalScope scope) {
+        return byScope.getOrDefault(scope, Collections.emptySortedMap()).entrySet().stream()
+                .map(each -> new InstanceNames(
+                        scope,
+                        each.getKey(),
+                        each.getValue().streamNames().collect(Collectors.toSet()),
+                        each.getValue().stream(Sender::ip).collect(Collectors.toSet()),
+                        each.getValue().stream(Sender::peer).collect(Collectors.toSet())))
+                .toList();
     }
 
     private static boolean recognises(Joined joined, SignalOrigin source) {

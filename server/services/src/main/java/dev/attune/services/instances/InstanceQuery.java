@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -186,9 +187,21 @@ public sealed interface InstanceQuery<R> {
         }
     }
 
-    /** An instance with the releases that it runs, by file. */
-    record Sender(String id, String ip, Map<String, String> labels, Map<String, Long> releases) {
+    /**
+     * An instance with the releases that it runs, by file.
+     *
+     * @param ip the address that it claims
+     * @param peer the address of its connection; empty if that is unknown
+     */
+    record Sender(String id, String ip, Map<String, String> labels, Map<String, Long> releases, String peer) {
+        /** Creates a sender whose connection has no known address. */
+        public Sender(String id, String ip, Map<String, String> labels, Map<String, Long> releases) {
+            this(id, ip, labels, releases, "");
+        }
+
         public Sender {
+            // A member of an earlier version does not send it.
+            peer = Objects.requireNonNullElse(peer, "");
             labels = Map.copyOf(labels);
             releases = Map.copyOf(releases);
         }

@@ -2565,6 +2565,11 @@ export interface components {
              * @description How many of the LOST instances have shut down gracefully. Absent for none.
              */
             left?: number;
+            /**
+             * Format: int32
+             * @description How many of the APPLIED instances do not vote: the release was delivered, but not confirmed. Absent for none.
+             */
+            unconfirmed?: number;
             /** Format: int64 */
             number: number;
             environment: string;

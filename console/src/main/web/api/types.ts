@@ -29,6 +29,7 @@ export type Hit = Api.SearchResponseHit;
 export type UnusedKeys = Api.UnusedKeyList;
 export type CanaryRule = Api.GrayRuleListEntry;
 export type FileSettings = Api.FileSettingsResponse;
+export type RuleList = Api.RuleList;
 export type EnvironmentSettings = Api.EnvironmentSettingsResponse;
 export type Change = Narrow<
   Api.ChangeInfo,

@@ -1,7 +1,7 @@
 import { api, invalidInput, read } from "../../api/http";
 import { mutate, useLive } from "../../api/live";
 import { checkPermission } from "../../api/rights";
-import type { EnvironmentSettings } from "../../api/types";
+import type { EnvironmentSettings, RuleList } from "../../api/types";
 import { EnvironmentName } from "../../components/environment";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";
@@ -13,6 +13,7 @@ import { Shown } from "../../ui/shown";
 import { Table } from "../../ui/table";
 import { fully, parseLocalTime, zoneName } from "../../ui/time";
 import { showToast } from "../../ui/toast";
+import { localize } from "../../i18n/server";
 import { t } from "../../i18n/words";
 
 type Freeze = EnvironmentSettings["freezes"][number];
@@ -38,8 +39,12 @@ export function SettingsPage({ env }: { env: string }) {
       keepReleases: values.number("keepReleases"),
       keepDays: values.number("keepDays"),
     }));
+  // The protection undoes writes anyway, and the stored choice applies again when it ends.
   const saveBake = (values: FormValues) =>
-    update(() => ({ bakeSeconds: values.number("bakeSeconds"), bakeUndo: values.has("bakeUndo") }));
+    update(({ protect }) => ({
+      bakeSeconds: values.number("bakeSeconds"),
+      ...(protect ? {} : { bakeUndo: values.has("bakeUndo") }),
+    }));
   const saveProtection = (values: FormValues) => update(() => ({ protect: values.has("protect") }));
   const add = (freeze: Freeze) => update(({ freezes }) => ({ freezes: [...freezes, freeze] }));
   const remove = (freeze: Freeze) =>
@@ -95,6 +100,7 @@ export function SettingsPage({ env }: { env: string }) {
                   {t.protectEnvironment}
                 </Checkbox>
               </Form>
+              {protect && <ProtectedApplications env={env} />}
             </Card>
             <Card padded title={t.bakeTime}>
               <Form action={t.save} blocked={blocked} onSubmit={saveBake}>
@@ -105,8 +111,13 @@ export function SettingsPage({ env }: { env: string }) {
                   initial={bakeSeconds}
                   help={t.bakeSecondsHelp}
                 />
-                <Checkbox name="bakeUndo" defaultChecked={bakeUndo}>
-                  {t.bakeUndo}
+                <Checkbox
+                  key={String(protect)}
+                  name="bakeUndo"
+                  defaultChecked={protect === true || bakeUndo}
+                  disabled={protect}
+                >
+                  {protect ? t.protectionUndoes : t.bakeUndo}
                 </Checkbox>
               </Form>
             </Card>
@@ -142,6 +153,29 @@ export function SettingsPage({ env }: { env: string }) {
       </Shown>
     </Page>
   );
+}
+
+/** Lists what the protection gives each application, as `attune environment protect` does. */
+function ProtectedApplications({ env }: { env: string }) {
+  const list = useLive<RuleList>(api`envs/${env}/rules`, {}, 60);
+  return (
+    <Shown of={list}>
+      {({ rules }) => (
+        <Table
+          rows={rules.filter(({ kind, application }) => kind === "protection" && application !== "")}
+          empty={t.noProtectedApplications}
+          columns={[
+            { title: t.application, cell: ({ application }) => application },
+            { title: t.protectionGets, kind: "text", cell: describeProtection },
+          ]}
+        />
+      )}
+    </Shown>
+  );
+}
+
+function describeProtection({ matches, coverage }: RuleList["rules"][number]) {
+  return (matches ? "" : t.protectionGetsNothing) + localize(coverage);
 }
 
 function parseRule(rule: string): [string, number] {

@@ -36,6 +36,7 @@ public final class ListedInstance {
     private final Set<String> files = new TreeSet<>();
     private Follower entry = Follower.NOBODY;
     private boolean gone;
+    private int listeners;
 
     public ListedInstance(InstanceRegistry instances, MemoryPool memory, Principal caller, InstanceSpec spec) {
         this.instances = instances;
@@ -71,10 +72,20 @@ public final class ListedInstance {
             List<FileContent> all = given.values().stream()
                     .flatMap(each -> each.files().stream())
                     .toList();
+            entry.setListening(listeners > 0);
             if (!all.isEmpty()) entry.offered(new ConfigUpdate(0, true, all, List.of()));
         } catch (AttuneException e) {
             // A caller who may not see an application is not listed in it. Its request is refused elsewhere.
         }
+    }
+
+    /** Records that the client waits for changes, until {@link #removeListener} is called as often. */
+    public synchronized void addListener() {
+        if (++listeners == 1) entry.setListening(true);
+    }
+
+    public synchronized void removeListener() {
+        if (--listeners == 0) entry.setListening(false);
     }
 
     /** Records which release of this file the client received. Its other files are unchanged. */

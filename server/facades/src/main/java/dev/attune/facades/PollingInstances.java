@@ -5,13 +5,19 @@ import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.services.facade.Services;
 import dev.attune.services.instances.InstanceRegistry;
+import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Tracks instances that poll instead of staying connected. Each is listed until it stops polling. Thread-safe. */
 public final class PollingInstances {
 
+    // Between two long polls, a client fetches what has changed.
+    private static final long POLL_GAP_MILLIS = 5_000;
+
+    private final Vertx vertx;
     private final InstanceRegistry registry;
     private final MemoryPool memory;
     private final long expiryNanos;
@@ -24,10 +30,11 @@ public final class PollingInstances {
 
     /** @param expiry the expiry time of an entry; longer than the polling interval of the protocol */
     public PollingInstances(Services services, Duration expiry) {
+        this.vertx = services.vertx();
         this.registry = services.instances();
         this.memory = services.streams().memory().subscriptions();
         this.expiryNanos = expiry.toNanos();
-        services.vertx().setPeriodic(Math.max(1, expiry.toMillis() / 4), tick -> removeExpired());
+        vertx.setPeriodic(Math.max(1, expiry.toMillis() / 4), tick -> removeExpired());
     }
 
     /** Records a poll, and returns the instance. */
@@ -52,6 +59,12 @@ public final class PollingInstances {
             if (unlabeled != null) unlabeled.listed.left();
         }
         return listed;
+    }
+
+    /** Records that an instance waits for changes, during a long poll and until its next one is overdue. */
+    public void recordLongPoll(ListedInstance listed, CompletableFuture<?> poll) {
+        listed.addListener();
+        poll.whenComplete((done, failure) -> vertx.setTimer(POLL_GAP_MILLIS, overdue -> listed.removeListener()));
     }
 
     /** Returns the instance that a poll comes from, with the labels of its latest {@linkplain #recordRead read}. */

@@ -17,6 +17,7 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.ServiceMatrix;
 import dev.attune.services.autopilot.FixedSurvey;
 import dev.attune.services.changes.ChangeService;
+import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.publish.FileServices;
@@ -89,7 +90,12 @@ final class ApplyAndCatalogRows {
                 "ApplyService.recordStatus/3",
                 Set.of(Verb.EDIT),
                 by -> apply.recordStatus(by, source, new SourceStatusRequest("ok", 1L, null)));
-        RuleService rules = new RuleService(reads, files.pipeline().rules(), audit, new FixedSurvey());
+        RuleService rules = new RuleService(
+                reads,
+                files.pipeline().rules(),
+                audit,
+                new FixedSurvey(),
+                InstanceDirectory.ofSingleNode(store, Clock.systemUTC()));
         matrix.row("RuleService.list/3", Set.of(Verb.READ), by -> rules.list(by, "prod", "orders"));
         matrix.row(
                 "RuleService.copy/4",

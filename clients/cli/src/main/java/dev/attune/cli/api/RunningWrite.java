@@ -1,5 +1,6 @@
 package dev.attune.cli.api;
 
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.rollouts.RolloutInstanceList;
 import dev.attune.api.rollouts.RolloutResponse;
@@ -56,8 +57,14 @@ final class RunningWrite {
                 if (each.left() == null && !gaps.contains(each.application() + "/" + each.id() + " "))
                     messages.accept("warning: no response from " + each.application() + "/" + each.id()
                             + ", which will get the release later");
-        return "applied on " + states.getOrDefault("APPLIED", 0) + " of "
-                + rollout.info().targets() + " instances";
+        int delivered = Objects.requireNonNullElse(rollout.unconfirmed(), 0);
+        int applied = states.getOrDefault("APPLIED", 0) - delivered;
+        String ofAll = " of " + rollout.info().targets() + " instances";
+        if (delivered == 0) return "applied on " + applied + ofAll;
+        return applied == 0
+                ? "delivered to " + delivered + ofAll + ProtectedWrites.UNCONFIRMED
+                : "applied on " + applied + ofAll + "; delivered to " + delivered + " more"
+                        + ProtectedWrites.UNCONFIRMED;
     }
 
     /** Returns the ended rollout. A frozen node uses up the timeout of a request, so the next request goes to another endpoint. */

@@ -8,6 +8,12 @@ public final class ProtectedWrites {
     /** Starts the note of a write without a stage. */
     public static final String NO_CANARY = "no canary: ";
 
+    /** The note on a write whose canary may be a client that does not vote. */
+    public static final String NON_VOTERS = "clients that do not vote get the value without confirming it";
+
+    /** The end of a summary that counts such clients. */
+    public static final String UNCONFIRMED = ", but not confirmed";
+
     /** Marks the {@code OVERLOADED} response of a write that waits for its turn. That can take minutes. */
     public static final String QUEUED_HEADER = "Attune-Queued";
 

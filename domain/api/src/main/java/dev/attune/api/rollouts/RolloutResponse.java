@@ -18,7 +18,10 @@ public record RolloutResponse(
         @Nullable List<StageAssessment> judged,
         @Nullable Restarts restarts,
         @Nullable @JsonPropertyDescription("How many of the LOST instances have shut down gracefully. Absent for none.")
-                Integer left) {
+                Integer left,
+        @Nullable @JsonPropertyDescription(
+                        "How many of the APPLIED instances do not vote: the release was delivered, but not confirmed. Absent for none.")
+                Integer unconfirmed) {
     /** The progress of the restarts. Instances are named APPLICATION/ID. */
     public record Restarts(
             @JsonPropertyDescription("The number of instances that were told to restart.") int started,

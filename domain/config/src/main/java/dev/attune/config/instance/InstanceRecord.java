@@ -1,5 +1,6 @@
 package dev.attune.config.instance;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.InstanceSpec;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param votes whether it takes part in rollouts
  * @param offered the newest release that was sent to it, by file
  * @param follower whether it only receives updates, and reports no status
+ * @param listens whether it is a follower that is waiting for updates, so that it gets each release at once
  */
 public record InstanceRecord(
         Spec spec,
@@ -38,7 +40,8 @@ public record InstanceRecord(
         List<String> readKeys,
         boolean votes,
         Map<String, Long> offered,
-        boolean follower) {
+        boolean follower,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean listens) {
     private static final String FOLDER = "instance/";
 
     /** An {@link InstanceSpec} as it is stored. */
@@ -89,6 +92,20 @@ public record InstanceRecord(
         offered = Optional.ofNullable(offered).map(InstanceRecord::sort).orElse(Map.of());
     }
 
+    /** Creates the record of an instance that is no listening follower. */
+    public InstanceRecord(
+            Spec spec,
+            String node,
+            long connectedMillis,
+            List<String> files,
+            Map<String, State> states,
+            List<String> readKeys,
+            boolean votes,
+            Map<String, Long> offered,
+            boolean follower) {
+        this(spec, node, connectedMillis, files, states, readKeys, votes, offered, follower, false);
+    }
+
     /** Does not copy a sorted map, so that the instances of a fleet can share one. The caller must not change it afterwards. */
     private static <T> Map<String, T> sort(Map<String, T> byFile) {
         return Collections.unmodifiableSortedMap(
@@ -110,7 +127,11 @@ public record InstanceRecord(
     public InstanceRecord withStatus(
             Map<String, Long> nextOffered, Map<String, State> nextStates, List<String> nextReadKeys) {
         return new InstanceRecord(
-                spec, node, connectedMillis, files, nextStates, nextReadKeys, votes, nextOffered, follower);
+                spec, node, connectedMillis, files, nextStates, nextReadKeys, votes, nextOffered, follower, listens);
+    }
+
+    public InstanceRecord withListening(boolean next) {
+        return new InstanceRecord(spec, node, connectedMillis, files, states, readKeys, votes, offered, follower, next);
     }
 
     /** Returns this instance without its read keys, which are the largest part of a record. */
@@ -121,7 +142,16 @@ public record InstanceRecord(
     /** Returns a copy with the statuses of the matching files only. */
     public InstanceRecord only(Predicate<String> file) {
         return new InstanceRecord(
-                spec, node, connectedMillis, files, of(states, file), readKeys, votes, of(offered, file), follower);
+                spec,
+                node,
+                connectedMillis,
+                files,
+                of(states, file),
+                readKeys,
+                votes,
+                of(offered, file),
+                follower,
+                listens);
     }
 
     private static <T> Map<String, T> of(Map<String, T> all, Predicate<String> file) {

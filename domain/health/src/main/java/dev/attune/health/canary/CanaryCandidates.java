@@ -24,14 +24,23 @@ public final class CanaryCandidates {
         return both.isEmpty() ? recent : both;
     }
 
+    /** Returns the senders that have reported in the last 90 seconds. The name of one that matches an instance is that instance's id. */
+    public static Set<String> listSenders(TrafficLog log) {
+        Set<String> senders = new TreeSet<>();
+        log.readRecent().forEach(each -> senders.addAll(each.instances().names()));
+        return senders;
+    }
+
     private static Set<String> listBusy(Period period) {
         List<String> working = period.listWorking();
         ToDoubleFunction<String> work = name -> period.listKinds().stream()
                 .mapToDouble(kind -> period.select(kind).instances().get(name).all())
                 .sum();
-        double least = SHARE_OF_MEAN * working.stream().mapToDouble(work).average().orElse(0);
+        double least =
+                SHARE_OF_MEAN * working.stream().mapToDouble(work).average().orElse(0);
         return working.stream()
-                .filter(each -> work.applyAsDouble(each) >= least && !period.states().get(each).isUnready())
+                .filter(each -> work.applyAsDouble(each) >= least
+                        && !period.states().get(each).isUnready())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

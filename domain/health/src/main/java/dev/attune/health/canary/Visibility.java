@@ -28,7 +28,7 @@ public enum Visibility {
     }
 
     /** Returns whether the application is a worker that reports its log, and too little work to compare. */
-    static boolean isOnlyLog(TrafficLog log) {
+    public static boolean isOnlyLog(TrafficLog log) {
         return log.hasLog() && !log.hasHadRequests() && ofWork(log) == NO_REQUESTS;
     }
 

@@ -48,6 +48,11 @@ public final class Coordinator {
 
     /** Returns the next transition; empty if the rollout is waiting for responses or a timer, or has ended. */
     public static Optional<Transition> step(Rollout rollout, CoordinatorInput around) {
+        NonVoters nonVoters = new NonVoters(rollout, around);
+        return nonVoters.respond().or(() -> decide(rollout, around).map(nonVoters::label));
+    }
+
+    private static Optional<Transition> decide(Rollout rollout, CoordinatorInput around) {
         Phase phase = rollout.record().phase();
         if (phase == Phase.QUEUED) return leaveQueue(rollout, around);
         if (phase == Phase.PENDING) return addTargets(rollout, around).or(() -> start(rollout, around));

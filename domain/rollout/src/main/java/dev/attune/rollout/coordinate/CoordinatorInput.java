@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param atSwitch see {@link FleetCensus#findAtSwitch}; null until they are known
  * @param replacing see {@link FleetCensus#listReplacing}
  * @param busy the targets of a protected write that have work; empty if that is unknown
+ * @param nonVoters those of the concerned instances that do not vote
  */
 public record CoordinatorInput(
         SortedSet<InstanceRef> concerned,
@@ -39,7 +40,8 @@ public record CoordinatorInput(
         @Nullable SortedSet<InstanceRef> atSwitch,
         Set<String> replacing,
         ClusterRules rules,
-        Set<InstanceRef> busy) {
+        Set<InstanceRef> busy,
+        Set<InstanceRef> nonVoters) {
     /**
      * The times that {@link Presence} measures within a step.
      *
@@ -74,7 +76,8 @@ public record CoordinatorInput(
                 Collections.emptySortedSet(),
                 Set.of(),
                 ClusterRules.NEWEST,
- Set.of());
+                Set.of(),
+                Set.of());
     }
 
     public CoordinatorInput {
@@ -83,6 +86,7 @@ public record CoordinatorInput(
         files = List.copyOf(files);
         replacing = Collections.unmodifiableSortedSet(new TreeSet<>(replacing));
         busy = Collections.unmodifiableSortedSet(new TreeSet<>(busy));
+        nonVoters = Collections.unmodifiableSortedSet(new TreeSet<>(nonVoters));
         if (elapsedMillis < 0)
             throw new IllegalArgumentException("elapsedMillis: " + elapsedMillis + " (expected: >= 0)");
     }
@@ -102,7 +106,8 @@ public record CoordinatorInput(
                 atSwitch == null ? null : subtract(atSwitch, hidden),
                 replacing,
                 rules,
-                busy);
+                busy,
+                nonVoters);
     }
 
     private static SortedSet<InstanceRef> subtract(SortedSet<InstanceRef> all, Set<InstanceRef> hidden) {

@@ -32,6 +32,7 @@ public final class FleetCensus {
     private SortedSet<InstanceRef> latest = new TreeSet<>();
     private long latestRevision;
     private Set<InstanceRef> departed = Set.of();
+    private final Set<InstanceRef> nonVoters = new TreeSet<>();
 
     /**
      * One round of queries.
@@ -39,8 +40,17 @@ public final class FleetCensus {
      * @param responses the instances of each node that responded
      * @param pending the nodes that may have further instances
      * @param departed the instances that were told to stop so recently that their replacements may not have connected
+     * @param nonVoters those of the instances that do not vote
      */
-    public record Poll(Map<String, List<InstanceRef>> responses, Set<String> pending, Set<InstanceRef> departed) {
+    public record Poll(
+            Map<String, List<InstanceRef>> responses,
+            Set<String> pending,
+            Set<InstanceRef> departed,
+            Set<InstanceRef> nonVoters) {
+        public Poll(Map<String, List<InstanceRef>> responses, Set<String> pending, Set<InstanceRef> departed) {
+            this(responses, pending, departed, Set.of());
+        }
+
         public Poll(Map<String, List<InstanceRef>> responses, Set<String> pending) {
             this(responses, pending, Set.of());
         }
@@ -49,11 +59,11 @@ public final class FleetCensus {
          * node. A checked one does wait for a node that has just restarted, whose instances are reconnecting.
          */
         public Poll forStrategy(Strategy strategy) {
-            if (strategy instanceof Strategy.Immediate) return new Poll(responses, Set.of(), departed);
+            if (strategy instanceof Strategy.Immediate) return new Poll(responses, Set.of(), departed, nonVoters);
             if (!(strategy instanceof Strategy.Checked)) return this;
             Set<String> restarted = new TreeSet<>(pending);
             restarted.retainAll(responses.keySet());
-            return new Poll(responses, restarted, departed);
+            return new Poll(responses, restarted, departed, nonVoters);
         }
 
         /** Returns the abort of a rollout that has waited too long for the pending nodes. */
@@ -108,6 +118,7 @@ public final class FleetCensus {
      */
     public void recordVoters(Rollout rollout, Poll poll, long revision) {
         recordDepartures(poll);
+        recordNonVoters(poll);
         latest = poll.findNewcomers(rollout, revision);
         latestRevision = revision;
         if (!needsPoll(rollout) || revision < rollout.recordRevision()) return;
@@ -121,6 +132,16 @@ public final class FleetCensus {
     /** Records only the departures of a poll of the voting instances. The first restart can be due before {@link #recordVoters} has had one. */
     public void recordDepartures(Poll poll) {
         departed = poll.departed;
+    }
+
+    /** Records which instances of a poll do not vote. One that a later poll misses may still be enrolled, so it is retained. */
+    public void recordNonVoters(Poll poll) {
+        if (!nonVoters.isEmpty()) poll.responses.values().forEach(each -> each.forEach(nonVoters::remove));
+        nonVoters.addAll(poll.nonVoters);
+    }
+
+    public Set<InstanceRef> listNonVoters() {
+        return new TreeSet<>(nonVoters);
     }
 
     /** Returns the applications that have lost an instance whose replacement may be on its way. */

@@ -70,8 +70,14 @@ public record InstanceProgress(
         return TargetCause.decode(state, reason);
     }
 
+    /** Returns whether the instance gets releases without votes or confirmations. {@code APPLIED} then means that one was delivered. */
+    public boolean isNonVoter() {
+        return cause() == TargetCause.NO_VOTE;
+    }
+
     /** Returns whether nothing shows yet that the instance has completed its start. */
     public boolean mayBeStarting() {
+        if (isNonVoter()) return false;
         return cause() == TargetCause.STARTING || (state == InstanceState.OFFERED && cause() != TargetCause.STARTED);
     }
 
@@ -91,7 +97,9 @@ public record InstanceProgress(
 
     /** Returns why an applied release is not in effect, such as keys that need a restart; empty if it is in effect. */
     public String notInEffect() {
-        return state == InstanceState.APPLIED ? findAbstention().orElse(Answer.withoutUnchecked(reason)) : "";
+        return state == InstanceState.APPLIED && !isNonVoter()
+                ? findAbstention().orElse(Answer.withoutUnchecked(reason))
+                : "";
     }
 
     /** Returns whether a process may have started with the release, and has not gone back. */

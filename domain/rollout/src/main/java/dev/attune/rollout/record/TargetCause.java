@@ -33,6 +33,8 @@ public enum TargetCause {
     START_AWAITED("a restart waits until it has started"),
     /** Its node has reported the end of its start. */
     STARTED("it has started"),
+    /** It does not vote, so the coordinator responds for it. It keeps this cause in every state but {@code LOST}. */
+    NO_VOTE("it neither votes nor confirms a release"),
     /** No decision depends on the reason. */
     OTHER("");
 

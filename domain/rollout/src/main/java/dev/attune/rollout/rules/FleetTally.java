@@ -94,8 +94,12 @@ public record FleetTally(Map<String, Integer> agreed, List<Response> others, int
 
     /** Says how many instances have applied the write. */
     public String describeApplied() {
+        long delivered = others.stream().filter(Response::isOnlyDelivered).count();
+        if (delivered > 0 && countAgreed() == 0)
+            return "delivered to " + delivered + " of " + countAll() + " instances, but not confirmed";
         return "applied on " + countAgreed() + " of " + countAll() + " instances"
-                + (inactive == 0 ? "" : "; not in effect on " + inactive + " (" + inactiveExample + ")");
+                + (inactive == 0 ? "" : "; not in effect on " + inactive + " (" + inactiveExample + ")")
+                + (delivered == 0 ? "" : "; delivered to " + delivered + " more, but not confirmed");
     }
 
     /** Names the instances of these applications that have not responded. */

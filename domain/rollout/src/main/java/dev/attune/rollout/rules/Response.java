@@ -5,6 +5,7 @@ import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.PhaseDirectives;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.TargetCause;
 import java.util.Optional;
 
 /**
@@ -46,7 +47,7 @@ public record Response(String application, String instance, State state, String 
                     case RESTART_PENDING, RESTARTING -> State.RESTART_NEEDED;
                     case OFFERED, ACCEPTED, PREPARED, APPLIED, REVERTED -> {
                         if (PhaseDirectives.of(record, instance, progress).isPresent()) yield State.AWAITED;
-                        yield progress.abstains() ? State.ABSTAINED : State.AGREED;
+                        yield progress.abstains() || progress.isNonVoter() ? State.ABSTAINED : State.AGREED;
                     }
                 };
         return new Response(
@@ -65,6 +66,11 @@ public record Response(String application, String instance, State state, String 
     /** Returns this response after a lost connection. It has no state of its own, which an earlier version could not read. */
     public Response toVanished() {
         return with(State.SILENT, DISCONNECTED);
+    }
+
+    /** Returns whether the instance has the release, but cannot confirm it. */
+    boolean isOnlyDelivered() {
+        return state == State.ABSTAINED && reason.equals(TargetCause.NO_VOTE.encode());
     }
 
     public boolean hasVanished() {

@@ -43,6 +43,7 @@ final class Scene {
     private @Nullable VerdictRecord verdict;
     boolean polls = true;
     Set<InstanceRef> busy = Set.of();
+    Set<InstanceRef> nonVoters = Set.of();
     List<PointerMove> pointers = List.of();
 
     @Nullable StopCause cause;
@@ -85,7 +86,8 @@ final class Scene {
                 census.findAtSwitch(rollout()),
                 census.listReplacing(rollout()),
                 rules,
-                busy);
+                busy,
+                nonVoters);
     }
 
     /** Carries out what is due until nothing is. */
@@ -149,6 +151,12 @@ final class Scene {
     Scene absent(int number, long millis) {
         absent.put(Samples.instance(number), millis);
         return run();
+    }
+
+    /** Closes the connection of an instance that announces no stop. */
+    Scene disconnect(int number, long millis) {
+        connected.remove(Samples.instance(number));
+        return absent(number, millis);
     }
 
     Scene restarting(int number, long millis) {

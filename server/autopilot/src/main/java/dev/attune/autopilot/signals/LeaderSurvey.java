@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.health.bake.IncidentRule;
+import dev.attune.health.canary.CanaryCandidates;
 import dev.attune.health.canary.Visibility;
+import dev.attune.health.work.TrafficLog;
 import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
 import dev.attune.services.autopilot.TrafficSurvey;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +27,7 @@ public final class LeaderSurvey implements TrafficSurvey {
     public static final int HISTORY_STEPS = 7;
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderSurvey.class);
+    private static final int SENDERS_NAMED = 3;
     private static final String ASK = "survey";
     private static final String ASK_INCIDENTS = "incidents";
     private static final String ALL = "all";
@@ -103,12 +107,22 @@ public final class LeaderSurvey implements TrafficSurvey {
         ObjectNode applications = response.putObject(APPLICATIONS);
         for (SignalScope each : all ? node.signals().listConnected() : List.of(wanted)) {
             if (!each.environment().equals(wanted.environment())) continue;
-            Visibility visibility =
-                    traffic.read(new InstanceScope(each.environment(), each.application()), now, Visibility::of);
-            applications.putPOJO(
-                    each.application(),
-                    new Application(node.roster().connected(each).size(), visibility));
+            List<String> connected = node.roster().connected(each);
+            InstanceScope scope = new InstanceScope(each.environment(), each.application());
+            applications.putPOJO(each.application(), traffic.read(scope, now, log -> describe(log, connected)));
         }
         return response;
+    }
+
+    private static Application describe(TrafficLog log, List<String> connected) {
+        Set<String> senders = CanaryCandidates.listSenders(log);
+        Set<String> matched = new TreeSet<>(connected);
+        matched.retainAll(senders);
+        List<String> unmatched = senders.stream()
+                .filter(each -> !matched.contains(each))
+                .limit(SENDERS_NAMED)
+                .toList();
+        return new Application(
+                connected.size(), Visibility.of(log), new Senders(matched, unmatched, Visibility.isOnlyLog(log)));
     }
 }

@@ -1,7 +1,5 @@
 package dev.attune.autopilot.wiring;
 
-import dev.attune.health.canary.CanaryCandidates;
-import dev.attune.services.rollouts.BusyInstances;
 import dev.attune.autopilot.otlp.OtlpRoutes;
 import dev.attune.autopilot.prometheus.AlertRoutes;
 import dev.attune.autopilot.prometheus.AlertService;
@@ -24,6 +22,8 @@ import dev.attune.autopilot.verdicts.CanaryAnalyzer;
 import dev.attune.autopilot.verdicts.GuardHistoryCheck;
 import dev.attune.autopilot.verdicts.Guards;
 import dev.attune.autopilot.verdicts.RolloutTimes;
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.health.canary.CanaryCandidates;
 import dev.attune.http.RouteTable;
 import dev.attune.http.metrics.MetricsText;
 import dev.attune.services.audit.Audit;
@@ -40,10 +40,12 @@ import dev.attune.services.concurrent.Futures;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.problems.ProblemSource;
 import dev.attune.services.rollouts.GuardCheck;
+import dev.attune.services.rollouts.MeasuredInstances;
 import dev.attune.services.rollouts.RolloutParts;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 
 /** Wires metric ingestion and its two consumers: guarded rollouts and tuning. */
 final class AutopilotWiring implements Autopilot {
@@ -87,8 +89,18 @@ final class AutopilotWiring implements Autopilot {
     }
 
     @Override
-    public BusyInstances busyInstances() {
-        return application -> traffic().read(application, clock.millis(), CanaryCandidates::listBusy);
+    public MeasuredInstances measuredInstances() {
+        return new MeasuredInstances() {
+            @Override
+            public Set<String> listBusy(InstanceScope application) {
+                return traffic().read(application, clock.millis(), CanaryCandidates::listBusy);
+            }
+
+            @Override
+            public Set<String> listMatched(InstanceScope application) {
+                return traffic().read(application, clock.millis(), CanaryCandidates::listSenders);
+            }
+        };
     }
 
     @Override

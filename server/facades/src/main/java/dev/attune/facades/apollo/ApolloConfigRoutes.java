@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
 import dev.attune.facades.ClientIdentity;
+import dev.attune.facades.ListedInstance;
 import dev.attune.facades.PollingInstances;
 import dev.attune.facades.PropertiesText;
 import dev.attune.facades.ReplyCache;
@@ -174,10 +175,11 @@ final class ApolloConfigRoutes implements Routes {
         Map<String, Long> known = known(parameter(request, "notifications"));
         Set<String> files = new TreeSet<>();
         for (String each : known.keySet()) files.add(Namespaces.fileOf(each));
-        instances
-                .recordPoll(client.caller(), instances.addOmittedLabels(client.instance()))
-                .addFiles(files);
-        return request.whileConnected(NotificationPoll.start(polls, client, known), Map.of())
+        ListedInstance listed = instances.recordPoll(client.caller(), instances.addOmittedLabels(client.instance()));
+        listed.addFiles(files);
+        CompletableFuture<Map<String, Long>> poll = NotificationPoll.start(polls, client, known);
+        instances.recordLongPoll(listed, poll);
+        return request.whileConnected(poll, Map.of())
                 .thenApply(changed ->
                         changed.isEmpty() ? Reply.empty(304) : Reply.json(200, toNotifications(client, changed)));
     }

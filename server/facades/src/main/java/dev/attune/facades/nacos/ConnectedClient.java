@@ -251,7 +251,12 @@ final class ConnectedClient implements GrpcMethod.Inbound {
 
         void follow(Principal caller, Coordinate place) {
             try {
-                closeWatch = listening.watch(caller, place, client, this);
+                Runnable unwatch = listening.watch(caller, place, client, this);
+                entry.addListener();
+                closeWatch = () -> {
+                    unwatch.run();
+                    entry.removeListener();
+                };
             } catch (AttuneException e) {
                 // What the caller may not see looks as if it did not exist.
                 if (e.code() != ErrorCode.NOT_FOUND) throw e;

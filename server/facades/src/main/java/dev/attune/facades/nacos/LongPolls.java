@@ -52,12 +52,14 @@ final class LongPolls {
         if (has.isEmpty()) return CompletableFuture.completedFuture(List.of());
         Poll poll = new Poll(!hold.isZero(), has.size());
         List<Runnable> open = new ArrayList<>();
+        Set<ListedInstance> polling = new LinkedHashSet<>();
         open.add(memory.reserve(has.size() * LISTEN_BYTES + HeapSizes.estimate(has.values()))::close);
         try {
             has.forEach((key, md5) -> {
                 Coordinate file = places.file(key);
-                PolledConfig one = new PolledConfig(
-                        poll, key, md5, file.file(), clients.recordPoll(caller, client.instance(file)));
+                ListedInstance listed = clients.recordPoll(caller, client.instance(file));
+                polling.add(listed);
+                PolledConfig one = new PolledConfig(poll, key, md5, file.file(), listed);
                 try {
                     open.add(listening.watch(caller, file, client, one));
                 } catch (AttuneException e) {
@@ -70,6 +72,7 @@ final class LongPolls {
             open.forEach(Runnable::run);
             throw e;
         }
+        polling.forEach(each -> clients.recordLongPoll(each, poll.answer));
         Duration atMost = hold.isZero() ? LOAD_TIMEOUT : hold;
         poll.answer
                 .completeOnTimeout(List.of(), atMost.toMillis(), TimeUnit.MILLISECONDS)

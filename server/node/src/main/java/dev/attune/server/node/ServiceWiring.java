@@ -123,7 +123,7 @@ final class ServiceWiring {
                 () -> core.status().isLeader(),
                 clock,
                 core.host().memory(),
-                autopilot.busyInstances());
+                autopilot.measuredInstances());
         return new RolloutParts(dependencies, fileServices.pipeline(), files, instances, audit, autopilot.guardCheck());
     }
 
@@ -148,7 +148,8 @@ final class ServiceWiring {
 
         SettingsService settings = new SettingsService(reads, audit);
         new SettingsRoutes(settings, fileServices.pipeline().rules()).mount(table);
-        new RuleRoutes(new RuleService(reads, fileServices.pipeline().rules(), audit, autopilot.survey())).mount(table);
+        new RuleRoutes(new RuleService(reads, fileServices.pipeline().rules(), audit, autopilot.survey(), instances))
+                .mount(table);
         ReleaseRetention retention = new ReleaseRetention(
                 reads, audit, clock, fileServices.pipeline().rolloutIndex());
         new BulkFileRoutes(new BulkFileService(files, settings, retention)).mount(table);

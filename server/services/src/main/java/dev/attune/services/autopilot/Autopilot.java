@@ -1,10 +1,10 @@
 package dev.attune.services.autopilot;
 
-import dev.attune.services.rollouts.BusyInstances;
 import dev.attune.http.RouteTable;
 import dev.attune.http.metrics.MetricsText;
 import dev.attune.services.problems.ProblemSource;
 import dev.attune.services.rollouts.GuardCheck;
+import dev.attune.services.rollouts.MeasuredInstances;
 import dev.attune.services.rollouts.RolloutParts;
 import java.util.Map;
 
@@ -24,7 +24,7 @@ public interface Autopilot {
     /** Returns what protected environments need to know about traffic. */
     TrafficSurvey survey();
 
-    BusyInstances busyInstances();
+    MeasuredInstances measuredInstances();
 
     /** Sets the servers that run the PromQL of guards and policies, by environment. */
     void usePrometheus(Map<String, PrometheusServer> servers);

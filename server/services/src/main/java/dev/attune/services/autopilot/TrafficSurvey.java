@@ -3,9 +3,11 @@ package dev.attune.services.autopilot;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.health.canary.Visibility;
 import dev.attune.signals.series.Steps;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the leader which applications a canary could judge, and which are in an incident. Any node can do that. Thread-safe; blocks. */
 public interface TrafficSurvey {
@@ -20,16 +22,22 @@ public interface TrafficSurvey {
     /** An {@link dev.attune.health.bake.Incident} in the form that travels between nodes. */
     record Failure(String description, boolean isOnOneInstance) {}
 
-    /** What the leader knows of one application. */
-    record Application(int instances, Visibility visibility) {
+    /**
+     * What the leader knows of one application. {@code ApplicationProtection} says what it gets.
+     *
+     * @param senders null from a leader of an earlier version
+     */
+    record Application(int instances, Visibility visibility, @Nullable Senders senders) {
         /** An application of which it knows nothing. */
-        public static final Application ABSENT = new Application(0, Visibility.NO_REPORTS);
-
-        /** Returns why it gets no canary, as the end of a sentence about it. */
-        public Optional<String> findGap() {
-            if (instances == 0) return Optional.of("has no connected instance");
-            if (instances == 1 && visibility != Visibility.NO_REPORTS) return Optional.of("has only one instance");
-            return Optional.of(visibility.describeGap()).filter(any -> visibility != Visibility.CANARY);
-        }
+        public static final Application ABSENT = new Application(0, Visibility.NO_REPORTS, null);
     }
+
+    /**
+     * The senders of an application's metrics.
+     *
+     * @param matched the ids of the connected instances that have series of their own
+     * @param unmatched the names of some senders that match no instance
+     * @param hasOnlyLog whether only their log justifies a canary
+     */
+    record Senders(Set<String> matched, List<String> unmatched, boolean hasOnlyLog) {}
 }

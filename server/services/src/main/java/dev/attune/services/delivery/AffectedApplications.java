@@ -3,10 +3,12 @@ package dev.attune.services.delivery;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.instances.ConnectedReaders;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstanceQuery;
 import dev.attune.services.keyspace.StoreView;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -28,16 +30,16 @@ record AffectedApplications(InstanceDirectory instances) {
 
     /** Returns the applications whose connected instances get one of the files. */
     SortedSet<String> listConnected(StoreView view, List<Coordinate> files) {
-        SortedSet<String> users = new TreeSet<>();
-        if (files.isEmpty()) return users;
+        return new TreeSet<>(listReaders(view, files).keySet());
+    }
+
+    /** Returns the connected instances that get one of the files, by application. */
+    Map<String, ConnectedReaders> listReaders(StoreView view, List<Coordinate> files) {
+        if (files.isEmpty()) return Map.of();
         view.beforeWaiting();
         var affected =
                 InstanceDirectory.Selection.of(files.get(0).environment(), "").onlyAffectedBy(files);
-        for (var part : Futures.await(instances.query(affected, new InstanceQuery.Ids(), view.level()))
-                .value()) {
-            users.addAll(part.result().voting().keySet());
-            users.addAll(part.result().silent().keySet());
-        }
-        return users;
+        return ConnectedReaders.of(Futures.await(instances.query(affected, new InstanceQuery.Ids(), view.level()))
+                .value());
     }
 }

@@ -5,6 +5,7 @@ import dev.attune.model.config.KeyStatus;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.write.ForecastGroup;
 import dev.attune.services.autopilot.TrafficSurvey;
+import dev.attune.services.instances.ConnectedReaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,13 @@ final class CanaryChoice {
         if (survey == null) return Optional.empty();
         return Optional.ofNullable(survey.get(application))
                 .filter(each -> each.instances() > 0)
-                .flatMap(TrafficSurvey.Application::findGap);
+                .flatMap(each -> ApplicationProtection.ofVoters(each).findGap());
+    }
+
+    /** Returns why an application gets no canary, when its traffic rules one out. Its instances decide what it should do about that. */
+    String explainTrafficGap(String application, ConnectedReaders readers) {
+        Optional<String> gap = readers.count() == 0 ? Optional.empty() : findGap(application, readers);
+        return application + " " + gap.or(() -> findTrafficGap(application)).orElseThrow();
     }
 
     /** Returns whether the traffic of some application allows a canary. */
@@ -43,13 +50,19 @@ final class CanaryChoice {
      * Returns why no affected application gets a canary; empty if one does.
      *
      * @param votes the responses to a dry run
+     * @param connected the instances that read the files, by application. For the voters, the dry run counts instead
      * @param restarts whether the environment lets a write restart instances
      */
-    Optional<String> findObstacle(FleetTally votes, List<ForecastGroup> forecasts, boolean restarts) {
+    Optional<String> findObstacle(
+            FleetTally votes,
+            List<ForecastGroup> forecasts,
+            Map<String, ConnectedReaders> connected,
+            boolean restarts) {
         // The real vote refuses the write. If it does not, this one was no reason to skip the stage.
         if (votes.findObjection().isPresent()) return Optional.empty();
         Map<String, Integer> instances = new TreeMap<>(votes.agreed());
         votes.others().forEach(each -> instances.merge(each.application(), 1, Integer::sum));
+        connected.keySet().forEach(each -> instances.putIfAbsent(each, 0));
         List<String> gaps = new ArrayList<>();
         for (Map.Entry<String, Integer> each : instances.entrySet()) {
             String application = each.getKey();
@@ -57,16 +70,26 @@ final class CanaryChoice {
                     .filter(group -> group.application().equals(application))
                     .map(ForecastGroup::forecast)
                     .toList();
-            Optional<String> gap = findTrafficGap(application)
-                    .or(() -> Optional.of("has only one voting instance").filter(any -> each.getValue() < 2))
-                    .or(() -> findKeyGap(own, restarts));
+            ConnectedReaders readers =
+                    connected.getOrDefault(application, ConnectedReaders.NONE).withVoters(each.getValue());
+            // Nobody knows which keys a client uses that does not vote.
+            Optional<String> gap = findGap(application, readers)
+                    .or(() -> readers.needsListeners() ? Optional.empty() : findKeyGap(own, restarts));
             if (gap.isEmpty()) return Optional.empty();
             gaps.add(application + " " + gap.get());
         }
-        if (gaps.isEmpty()) return Optional.of("no voting instance reads the files");
+        if (gaps.isEmpty()) return Optional.of("no instance reads the files");
         int more = gaps.size() - APPLICATIONS_NAMED;
         return Optional.of(String.join("; ", gaps.subList(0, Math.min(gaps.size(), APPLICATIONS_NAMED)))
                 + (more > 0 ? "; and " + more + " more" : ""));
+    }
+
+    private Optional<String> findGap(String application, ConnectedReaders readers) {
+        TrafficSurvey.Application traffic = survey == null ? null : survey.get(application);
+        if (traffic != null && traffic.instances() > 0) return new ApplicationProtection(traffic, readers).findGap();
+        return readers.needsListeners()
+                ? Optional.of("does not vote, and the leader does not know its metrics yet")
+                : ApplicationProtection.findInstanceGap(readers);
     }
 
     private static Optional<String> findKeyGap(List<ChangeForecast> forecasts, boolean restarts) {

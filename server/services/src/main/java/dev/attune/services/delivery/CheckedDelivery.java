@@ -19,6 +19,7 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.concurrent.WaitingWrites;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.instances.ConnectedReaders;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
@@ -39,6 +40,7 @@ import dev.attune.services.subscribe.ProposedWrite;
 import dev.attune.services.votes.LocalVoters;
 import dev.attune.services.votes.VotePeers;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -190,19 +192,26 @@ public final class CheckedDelivery implements InstanceDelivery {
         view.beforeWaiting();
         String application = ballot.scope().application();
         CanaryChoice choice = new CanaryChoice(survey.get().run(ballot.scope()).orElse(null));
+        Map<String, ConnectedReaders> readers = canaries.applications().listReaders(view, listFiles(plan));
         if (!choice.hasCandidate())
-            return application.isEmpty()
-                    ? Optional.of("no application has enough instances and requests")
-                    : choice.findTrafficGap(application).map(gap -> application + " " + gap);
+            return Optional.of(
+                    application.isEmpty()
+                            ? "no application has enough instances and requests"
+                            : choice.explainTrafficGap(
+                                    application, readers.getOrDefault(application, ConnectedReaders.NONE)));
         // The stage gives every affected application a canary, also one whose traffic would not justify it.
         turn.awaitApplications();
         WriteVotes.DryRunResult result = votes.runDry(ballot.scope(), ballot.proposal(), view.revision());
         Optional<String> obstacle = choice.findObstacle(
                 result.votes(),
                 result.forecasts(),
+                readers,
                 plan.files().get(0).environment().restart());
-        if (obstacle.isEmpty() && step.isPresent()) turns.displace(view, plan, step.get());
-        return obstacle;
+        if (obstacle.isPresent()) return obstacle;
+        step.ifPresent(each -> turns.displace(view, plan, each));
+        if (readers.values().stream().anyMatch(ConnectedReaders::needsListeners))
+            RequestWarnings.addDeliveryNote(ProtectedWrites.NON_VOTERS);
+        return Optional.empty();
     }
 
     /** The instances vote as on any write, so a refusal is as quick and leaves no rollout. */

@@ -38,7 +38,7 @@ record RepairAdmission(CanaryTurn.Parts queue, Supplier<TrafficSurvey> survey) {
                 incidents.put(application, incident.description());
         });
         return incidents.isEmpty()
-                        || hasCanaryElsewhere(plan, users, incidents)
+                        || hasCanaryElsewhere(view, plan, users, incidents)
                         || Protection.repeatsStopped(view, plan)
                 ? Optional.empty()
                 : Optional.of(new IncidentRepair(incidents));
@@ -65,14 +65,16 @@ record RepairAdmission(CanaryTurn.Parts queue, Supplier<TrafficSurvey> survey) {
     }
 
     /** Returns whether the write also reaches an application that is well. One that could get no canary anyway gains nothing from a stage. */
-    private boolean hasCanaryElsewhere(ReleaseGate.AdmittedPlan plan, Set<String> users, Map<String, String> failing) {
+    private boolean hasCanaryElsewhere(
+            StoreView view, ReleaseGate.AdmittedPlan plan, Set<String> users, Map<String, String> failing) {
         if (failing.keySet().containsAll(users)) return false;
         Map<String, TrafficSurvey.Application> all =
                 survey.get().run(new InstanceScope(plan.environment(), "")).orElse(null);
-        return all == null
-                || users.stream().filter(each -> !failing.containsKey(each)).anyMatch(each -> all.getOrDefault(
-                                each, TrafficSurvey.Application.ABSENT)
-                        .findGap()
-                        .isEmpty());
+        if (all == null) return true;
+        return queue.applications().listReaders(view, CheckedDelivery.listFiles(plan)).entrySet().stream()
+                .filter(each -> !failing.containsKey(each.getKey()))
+                .map(each -> new ApplicationProtection(
+                        all.getOrDefault(each.getKey(), TrafficSurvey.Application.ABSENT), each.getValue()))
+                .anyMatch(each -> each.findGap().isEmpty());
     }
 }

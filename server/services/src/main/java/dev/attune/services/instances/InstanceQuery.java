@@ -154,17 +154,32 @@ public sealed interface InstanceQuery<R> {
 
         @Override
         public IdLists evaluate(List<InstanceRecord> instances, LongConsumer reserve) {
-            IdLists ids = new IdLists(new HashMap<>(), new HashMap<>());
-            for (InstanceRecord each : instances)
-                (each.votes() ? ids.voting : ids.silent)
-                        .computeIfAbsent(each.spec().application(), absent -> new ArrayList<>())
-                        .add(each.spec().id());
+            IdLists ids = new IdLists(new HashMap<>(), new HashMap<>(), new HashMap<>());
+            for (InstanceRecord each : instances) {
+                add(each, each.votes() ? ids.voting : ids.silent);
+                if (each.listens()) add(each, ids.listening);
+            }
             return ids;
+        }
+
+        private static void add(InstanceRecord instance, Map<String, List<String>> ids) {
+            ids.computeIfAbsent(instance.spec().application(), absent -> new ArrayList<>())
+                    .add(instance.spec().id());
         }
     }
 
-    /** The ids of the instances that vote in rollouts, and of the others, by application. */
-    record IdLists(Map<String, List<String>> voting, Map<String, List<String>> silent) {}
+    /**
+     * The ids of the instances that vote in rollouts, and of the others, by application.
+     *
+     * @param listening those of the others that get each release at once
+     */
+    record IdLists(
+            Map<String, List<String>> voting, Map<String, List<String>> silent, Map<String, List<String>> listening) {
+        public IdLists {
+            // A node of an earlier version does not send it.
+            listening = Objects.requireNonNullElse(listening, Map.of());
+        }
+    }
 
     /** Returns what the leader needs to attribute metrics to instances. */
     record Senders() implements InstanceQuery<Sender[]> {

@@ -238,7 +238,7 @@ public final class Instances implements InstanceRegistry {
         Cursor next = collect(scope, from, limit, found);
         if (rollCall != 0) {
             long number = numberRollCall(rollCall);
-            found.removeIf(each -> !each.responder.test(number));
+            found.removeIf(each -> !each.record.listens() && !each.responder.test(number));
         }
         return new Slice(found.stream().map(each -> each.record).toList(), next);
     }
@@ -320,6 +320,11 @@ public final class Instances implements InstanceRegistry {
         public synchronized void report(List<ClientFrame.FileState> reported, List<String> keys) {
             if (gone) return;
             update(record.withStatus(record.offered(), mergeStates(reported), mergeReadKeys(keys)));
+        }
+
+        @Override
+        public synchronized void setListening(boolean listening) {
+            if (!gone) update(record.withListening(listening));
         }
 
         @Override

@@ -1,13 +1,14 @@
 package dev.attune.services.rollouts;
 
-import dev.attune.config.instance.InstanceScope;
-import java.util.HashMap;
 import dev.attune.config.instance.FleetView;
+import dev.attune.config.instance.InstanceScope;
 import dev.attune.rollout.coordinate.FleetCensus;
 import dev.attune.rollout.coordinate.InstanceChange;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutKind;
+import dev.attune.rollout.plan.Stage;
+import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
@@ -15,6 +16,7 @@ import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
 import dev.attune.services.concurrent.Futures;
+import dev.attune.services.instances.ConnectedReaders;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstanceDirectory.Part;
 import dev.attune.services.instances.InstanceDirectory.Selection;
@@ -22,12 +24,15 @@ import dev.attune.services.instances.InstanceQuery;
 import dev.attune.services.instances.InstanceQuery.IdLists;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,11 +40,11 @@ import java.util.stream.Stream;
 final class Enrolment {
     private final InstanceDirectory directory;
     private final OverriddenInstances overridden;
-    private final BusyInstances busy;
+    private final MeasuredInstances measured;
 
-    Enrolment(KeyspaceClient store, InstanceDirectory directory, BusyInstances busy) {
+    Enrolment(KeyspaceClient store, InstanceDirectory directory, MeasuredInstances measured) {
         this.directory = directory;
-        this.busy = busy;
+        this.measured = measured;
         this.overridden = new OverriddenInstances(store, directory);
     }
 
@@ -73,27 +78,63 @@ final class Enrolment {
         Map<String, Set<String>> ids = new HashMap<>();
         return instances.stream()
                 .filter(each -> ids.computeIfAbsent(
-                                each.application(), name -> busy.list(new InstanceScope(environment, name)))
+                                each.application(), name -> measured.listBusy(new InstanceScope(environment, name)))
                         .contains(each.id()))
                 .collect(Collectors.toSet());
     }
 
-    /** Polls the affected instances that understand directives. They become the targets. */
-    CompletableFuture<FleetView<FleetCensus.Poll>> pollVoters(RolloutRecord record) {
-        var voters = queryAffected(record).thenApply(view -> toPoll(view, ids -> toRefs(ids.voting())));
+    /** Polls the affected instances that become the targets: those that vote, and under guards the listening ones that are needed. */
+    CompletableFuture<FleetView<FleetCensus.Poll>> pollTargets(RolloutRecord record, Executor workers) {
+        var voters = queryAffected(record).thenCompose(view -> selectListeners(record, view.value(), workers)
+                .thenApply(listeners -> toTargets(view, listeners)));
         if (!record.plan().restarts().isRequested()) return voters;
         // In this order, an instance that stops between the two queries is in both results instead of none.
         return voters.thenCompose(view -> directory
                 .listDeparted(record.environment())
-                .thenApply(departed ->
-                        view.map(poll -> new FleetCensus.Poll(poll.responses(), poll.pending(), departed))));
+                .thenApply(departed -> view.map(
+                        poll -> new FleetCensus.Poll(poll.responses(), poll.pending(), departed, poll.nonVoters()))));
     }
 
-    /** Polls all instances of an environment. */
+    private CompletableFuture<Set<InstanceRef>> selectListeners(
+            RolloutRecord record, List<Part<IdLists>> parts, Executor workers) {
+        if (!isGuarded(record)
+                || parts.stream().allMatch(each -> each.result().listening().isEmpty()))
+            return CompletableFuture.completedFuture(Set.of());
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    Set<InstanceRef> selected = new TreeSet<>();
+                    ConnectedReaders.of(parts).forEach((application, readers) -> {
+                        if (readers.needsListeners())
+                            readers.selectListeners(
+                                            measured.listMatched(new InstanceScope(record.environment(), application)))
+                                    .forEach(id -> selected.add(new InstanceRef(application, id)));
+                    });
+                    return selected;
+                },
+                workers);
+    }
+
+    private static boolean isGuarded(RolloutRecord record) {
+        return record.kind().changesFiles()
+                && record.plan().strategy() instanceof Strategy.Progressive plan
+                && plan.stages().stream().anyMatch(Stage::judged);
+    }
+
+    private static FleetView<FleetCensus.Poll> toTargets(
+            FleetView<List<Part<IdLists>>> view, Set<InstanceRef> listeners) {
+        return toPoll(view, ids -> listTargets(ids, listeners::contains))
+                .map(poll -> new FleetCensus.Poll(poll.responses(), poll.pending(), Set.of(), listeners));
+    }
+
+    private static Stream<InstanceRef> listTargets(IdLists ids, Predicate<InstanceRef> listeners) {
+        return Stream.concat(toRefs(ids.voting()), toRefs(ids.listening()).filter(listeners));
+    }
+
+    /** Polls the instances of an environment that can be targets. A client whose long polls have ended stays listed, but is gone. */
     CompletableFuture<FleetView<FleetCensus.Poll>> pollConnected(String environment) {
         return directory
                 .query(Selection.of(environment, ""), new InstanceQuery.Ids(), ReadLevel.STALE)
-                .thenApply(view -> toPoll(view, Enrolment::toAllRefs));
+                .thenApply(view -> toPoll(view, ids -> listTargets(ids, any -> true)));
     }
 
     /** Polls the instances that have responded to a roll call of a rollout. */
@@ -104,9 +145,14 @@ final class Enrolment {
                 .toList();
         Selection scope =
                 Selection.of(rollout.record().environment(), applications.size() == 1 ? applications.get(0) : "");
+        Set<InstanceRef> nonVoters = rollout.targets().entrySet().stream()
+                .filter(each -> each.getValue().progress().isNonVoter())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
         return directory
                 .query(scope, new InstanceQuery.Ids(call), ReadLevel.STALE)
-                .thenApply(view -> toPoll(view, Enrolment::toAllRefs).value());
+                .thenApply(view -> toPoll(view, ids -> listTargets(ids, nonVoters::contains))
+                        .value());
     }
 
     CompletableFuture<Long> countAffected(RolloutRecord record) {

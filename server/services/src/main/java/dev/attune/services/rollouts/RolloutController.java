@@ -1,6 +1,5 @@
 package dev.attune.services.rollouts;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.config.instance.FleetView;
 import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryBudget;
@@ -16,6 +15,7 @@ import dev.attune.rollout.coordinate.FleetCensus;
 import dev.attune.rollout.coordinate.Presence;
 import dev.attune.rollout.coordinate.RollCall;
 import dev.attune.rollout.coordinate.Transition;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.ActiveRollouts;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Phase;
@@ -193,8 +193,8 @@ final class RolloutController {
 
     private void askForWork(Rollout rollout, LeaderState state) {
         String environment = rollout.record().environment();
-        List<InstanceRef> targets = List.copyOf(
-                state.affected == null ? rollout.targets().keySet() : state.affected);
+        List<InstanceRef> targets =
+                List.copyOf(state.affected == null ? rollout.targets().keySet() : state.affected);
         state.busy = true;
         state.askWorkAtMillis = host.monotonicMillis().getAsLong() + WORK_REFRESH_MILLIS;
         onWorker(() -> enrolment.selectBusy(environment, targets))
@@ -215,7 +215,7 @@ final class RolloutController {
 
     private void enrol(Rollout rollout, LeaderState state) {
         if (enrolling == CONCURRENT_ENROLMENTS || host.monotonicMillis().getAsLong() < state.enrolAtMillis) return;
-        CompletableFuture<FleetView<FleetCensus.Poll>> polled = enrolment.pollVoters(rollout.record());
+        CompletableFuture<FleetView<FleetCensus.Poll>> polled = enrolment.pollTargets(rollout.record(), host.workers());
         state.busy = true;
         enrolling++;
         polled.whenComplete((view, failure) -> {
@@ -243,6 +243,7 @@ final class RolloutController {
         } else if (hasRoomForTargets(targets.size() - rollout.targets().size())) {
             state.affected = targets;
             state.census.recordDepartures(poll);
+            state.census.recordNonVoters(poll);
             state.update(view);
             state.omitted = state.unreachable;
         } else {
@@ -293,7 +294,8 @@ final class RolloutController {
                 state.census.findAtSwitch(rollout),
                 state.census.listReplacing(rollout),
                 rules,
-                state.working);
+                state.working,
+                state.census.listNonVoters());
     }
 
     private void execute(Rollout rollout, Transition transition, LeaderState state) {
@@ -366,15 +368,16 @@ final class RolloutController {
         state.seekDue = false;
         state.soughtStep = record.step();
         state.seekingNewcomers = true;
-        enrolment.pollVoters(record).whenComplete((view, failure) -> host.lane().execute(() -> {
-            seeking--;
-            state.seekingNewcomers = false;
-            Rollout rollout = rollouts.find(id);
-            // The next poll follows in a second.
-            if (failure != null || rollout == null) return;
-            SortedSet<InstanceRef> newcomers = view.value().findNewcomers(rollout, revision);
-            if (hasRoomForTargets(newcomers.size())) state.census.recordVoters(rollout, view.value(), revision);
-            host.settle().run();
-        }));
+        enrolment.pollTargets(record, host.workers()).whenComplete((view, failure) -> host.lane()
+                .execute(() -> {
+                    seeking--;
+                    state.seekingNewcomers = false;
+                    Rollout rollout = rollouts.find(id);
+                    // The next poll follows in a second.
+                    if (failure != null || rollout == null) return;
+                    SortedSet<InstanceRef> newcomers = view.value().findNewcomers(rollout, revision);
+                    if (hasRoomForTargets(newcomers.size())) state.census.recordVoters(rollout, view.value(), revision);
+                    host.settle().run();
+                }));
     }
 }

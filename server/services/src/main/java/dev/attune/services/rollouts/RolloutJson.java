@@ -140,7 +140,14 @@ public final class RolloutJson {
                 toRestarts(rollout),
                 positiveOrNull((int) rollout.targets().values().stream()
                         .filter(each -> each.progress().cause().isOrderlyStop())
+                        .count()),
+                positiveOrNull((int) rollout.targets().values().stream()
+                        .filter(each -> isUnconfirmed(each.progress()))
                         .count()));
+    }
+
+    private static boolean isUnconfirmed(InstanceProgress progress) {
+        return progress.isNonVoter() && progress.state() == InstanceState.APPLIED;
     }
 
     /** A client that waits prints only the reason, so a stage whose guards cannot be evaluated says so there. */
@@ -174,11 +181,12 @@ public final class RolloutJson {
     }
 
     static RolloutInstanceList.Target toTarget(InstanceRef instance, InstanceProgress progress) {
+        String applied = isUnconfirmed(progress) ? "delivered, but not confirmed" : "";
         return new RolloutInstanceList.Target(
                 instance.application(),
                 instance.id(),
                 progress.state().name(),
-                progress.state() == InstanceState.APPLIED ? "" : progress.reason(),
+                progress.state() == InstanceState.APPLIED ? applied : progress.reason(),
                 progress.notInEffect(),
                 progress.step(),
                 time(progress.timeMillis()),

@@ -104,7 +104,7 @@ public final class RolloutNode implements Voters {
             BooleanSupplier leading,
             Clock clock,
             MemoryBudget memory,
-            BusyInstances busy) {
+            MeasuredInstances measured) {
         /** Creates those of a node without metrics. */
         public Dependencies(
                 Keyspace keyspace,
@@ -113,7 +113,7 @@ public final class RolloutNode implements Voters {
                 BooleanSupplier leading,
                 Clock clock,
                 MemoryBudget memory) {
-            this(keyspace, workers, timer, leading, clock, memory, BusyInstances.UNKNOWN);
+            this(keyspace, workers, timer, leading, clock, memory, MeasuredInstances.UNKNOWN);
         }
     }
 

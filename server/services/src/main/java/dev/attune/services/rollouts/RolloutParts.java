@@ -35,7 +35,7 @@ public final class RolloutParts {
             Audit audit,
             GuardCheck guards) {
         reads = new KeyspaceClient(given.keyspace());
-        Enrolment enrolment = new Enrolment(reads, instances, given.busy());
+        Enrolment enrolment = new Enrolment(reads, instances, given.measured());
         TransitionWriter writer = new TransitionWriter(
                 reads,
                 audit,

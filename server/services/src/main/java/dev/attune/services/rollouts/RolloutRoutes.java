@@ -137,7 +137,7 @@ public final class RolloutRoutes implements Routes {
     private CompletableFuture<Reply> respondToStart(Request request, RolloutRecord record, long wait) {
         Principal caller = request.principal();
         return wait == 0
-                ? Reply.json(201, new RolloutResponse(RolloutJson.record(record), null, null, null, null, null))
+                ? Reply.json(201, new RolloutResponse(RolloutJson.record(record), null, null, null, null, null, null))
                         .now()
                 : afterStep(
                         request,
@@ -196,6 +196,7 @@ public final class RolloutRoutes implements Routes {
             if (wanted && targets.size() <= limit) targets.add(RolloutJson.toTarget(instance, target.progress()));
         });
         var notAsked = silent.value().stream()
+                .filter(each -> !rollout.targets().containsKey(each))
                 .limit(limit)
                 .map(each -> new RolloutInstanceList.Bystander(each.application(), each.id()))
                 .toList();

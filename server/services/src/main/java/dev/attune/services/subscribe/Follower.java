@@ -16,6 +16,9 @@ public interface Follower {
     /** Records that this update was sent to the subscriber. */
     void offered(ConfigUpdate update);
 
+    /** Records whether the subscriber is waiting for updates, and so can be a canary. At first, it is not. */
+    default void setListening(boolean listening) {}
+
     /** Records that the subscription has ended. Later calls have no effect. */
     void left();
 }

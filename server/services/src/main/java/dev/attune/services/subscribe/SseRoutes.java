@@ -102,6 +102,7 @@ public final class SseRoutes implements Routes {
             Predicate<SubscriptionMessage> sender,
             Follower follower,
             Function<SubscriptionSink, SubscriptionService.Subscription> wanted) {
+        follower.setListening(true);
         SubscriptionService.Subscription running = wanted.apply(message -> {
             boolean taken = sender.test(message);
             if (taken && message instanceof SharedUpdate shared) follower.offered(shared.update());

@@ -57,7 +57,8 @@ final class EnrolmentMemoryTest {
         var writer = new TransitionWriter(reads, new Audit(clock), clock, new RolloutMetrics(), record -> Set.of());
         var host = new RolloutController.Host(
                 lane::add, Runnable::run, clock, () -> nowMillis, () -> {}, () -> {}, ended -> {}, memory);
-        controller = new RolloutController(rollouts, writer, new Enrolment(reads, instances, BusyInstances.UNKNOWN), host);
+        controller = new RolloutController(
+                rollouts, writer, new Enrolment(reads, instances, MeasuredInstances.UNKNOWN), host);
     }
 
     @AfterEach

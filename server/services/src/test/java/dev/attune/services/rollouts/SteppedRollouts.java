@@ -67,7 +67,7 @@ public final class SteppedRollouts {
 
     /** Keeps the instances whose canary rule overrides a rollout out of its stages, as the controller does. */
     public SteppedRollouts choosingCanariesFrom(InstanceDirectory instances) {
-        placement = new Enrolment(reads, instances, BusyInstances.UNKNOWN)::deferOverridden;
+        placement = new Enrolment(reads, instances, MeasuredInstances.UNKNOWN)::deferOverridden;
         return this;
     }
 

@@ -5,9 +5,13 @@ import dev.attune.access.Verb;
 import dev.attune.api.catalog.RuleList;
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.config.instance.InstanceScope;
-import dev.attune.health.canary.Visibility;
 import dev.attune.services.autopilot.TrafficSurvey;
+import dev.attune.services.concurrent.Futures;
+import dev.attune.services.delivery.ApplicationProtection;
 import dev.attune.services.files.CatalogReader;
+import dev.attune.services.instances.ConnectedReaders;
+import dev.attune.services.instances.InstanceDirectory;
+import dev.attune.services.instances.InstanceQuery;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.rules.RuleChecker;
 import java.util.ArrayList;
@@ -18,20 +22,21 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Says what the protection of an environment gives each application at present. */
-final class ProtectionRules {
-    private ProtectionRules() {}
-
+record ProtectionRules(TrafficSurvey survey, InstanceDirectory instances) {
     /**
      * Lists the applications that the caller may read, and for an empty name also the environment. Blocks.
      *
      * @param application empty for all that have files or instances
      */
-    static List<RuleList.Entry> list(
-            StoreView view, FilePermissions caller, TrafficSurvey survey, String environment, String application) {
+    List<RuleList.Entry> list(StoreView view, FilePermissions caller, String environment, String application) {
         if (!RuleChecker.readSettings(view, environment).delivery().protect()) return List.of();
         view.beforeWaiting();
         Optional<Map<String, TrafficSurvey.Application>> found =
                 survey.run(new InstanceScope(environment, application));
+        var selection = InstanceDirectory.Selection.of(environment, application);
+        Map<String, ConnectedReaders> readers =
+                ConnectedReaders.of(Futures.await(instances.query(selection, new InstanceQuery.Ids(), view.level()))
+                        .value());
         Set<String> names = new TreeSet<>(new CatalogReader(view.store())
                 .listNames(environment, view.level())
                 .names());
@@ -43,21 +48,15 @@ final class ProtectionRules {
         } else names.retainAll(Set.of(application));
         for (String name : names)
             if (caller.allows(Verb.READ, environment, name, ""))
-                entries.add(found.map(all -> describe(name, all.getOrDefault(name, TrafficSurvey.Application.ABSENT)))
+                entries.add(found.map(all -> new ApplicationProtection(
+                                all.getOrDefault(name, TrafficSurvey.Application.ABSENT),
+                                readers.getOrDefault(name, ConnectedReaders.NONE)))
+                        .map(coverage -> toEntry(name, coverage.isWatched(), coverage.describe()))
                         .orElseGet(() -> toEntry(
                                 name,
                                 true,
                                 "not known yet, because the leader has only just begun to collect metrics")));
         return entries;
-    }
-
-    private static RuleList.Entry describe(String name, TrafficSurvey.Application application) {
-        String gap = application.findGap().orElse(null);
-        if (gap == null) return toEntry(name, true, "a canary and the bake time");
-        if (application.instances() == 0)
-            return toEntry(name, false, "it has no connected instance; applications that import its files test them");
-        boolean reports = application.visibility() != Visibility.NO_REPORTS;
-        return toEntry(name, reports, (reports ? "only the bake time: it " : "it ") + gap);
     }
 
     private static RuleList.Entry toEntry(String application, boolean matches, String coverage) {

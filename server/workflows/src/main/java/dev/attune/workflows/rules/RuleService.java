@@ -8,6 +8,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.autopilot.TrafficSurvey;
+import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.rules.Rule;
@@ -20,10 +21,11 @@ public final class RuleService {
     private final KeyspaceClient store;
     private final RuleChecker checker;
     private final Audit audit;
-    private final TrafficSurvey survey;
+    private final ProtectionRules protection;
 
-    public RuleService(KeyspaceClient store, RuleChecker checker, Audit audit, TrafficSurvey survey) {
-        this.survey = survey;
+    public RuleService(
+            KeyspaceClient store, RuleChecker checker, Audit audit, TrafficSurvey survey, InstanceDirectory instances) {
+        this.protection = new ProtectionRules(survey, instances);
         this.store = store;
         this.checker = checker;
         this.audit = audit;
@@ -39,7 +41,7 @@ public final class RuleService {
                 finder.listApplications(environment).forEach(each -> rules.addAll(finder.list(environment, each)));
             if (caller.may(Permission.ADMIN)) rules.addAll(finder.listGrants(environment, application));
             List<RuleList.Entry> entries =
-                    new ArrayList<>(ProtectionRules.list(view, caller.rights(), survey, environment, application));
+                    new ArrayList<>(protection.list(view, caller.rights(), environment, application));
             rules.stream()
                     .distinct()
                     .map(each -> new RuleList.Entry(

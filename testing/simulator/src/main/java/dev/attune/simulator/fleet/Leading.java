@@ -1,6 +1,5 @@
 package dev.attune.simulator.fleet;
 
-import java.util.Set;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
@@ -26,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -165,7 +165,8 @@ final class Leading {
                 known.census.findAtSwitch(rollout),
                 known.census.listReplacing(rollout),
                 new ClusterRules(true, true, true, fleet.options().awaitsFleet()),
- Set.of());
+                Set.of(),
+                Set.of());
     }
 
     /**

@@ -168,7 +168,8 @@ enum FleetMutant {
                                     around.atSwitch(),
                                     around.replacing(),
                                     new ClusterRules(true, false, true, true),
- around.busy()));
+                                    around.busy(),
+                                    around.nonVoters()));
                 }
             },
             Invariant.INVALID_IS_REFUSED),

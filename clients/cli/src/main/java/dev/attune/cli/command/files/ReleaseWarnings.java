@@ -4,6 +4,7 @@ import static dev.attune.api.ApiValues.orEmpty;
 
 import dev.attune.api.files.PublishResponse;
 import dev.attune.api.instances.OutcomeResponse;
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.KeyStatusReport;
 import dev.attune.cli.command.support.CommandContext;
@@ -87,13 +88,15 @@ final class ReleaseWarnings {
         List<String> lines = new ArrayList<>(KeyStatusReport.describeEffects(outcome));
 
         int unknown = outcome.keysUnknown();
+        Optional<String> unconfirmed = delivery.filter(each -> each.endsWith(ProtectedWrites.UNCONFIRMED));
+        unconfirmed.ifPresent(lines::add);
         // Observers count as unknown, but not as instances.
-        if (unknown > 0)
+        if (unknown > 0 && unconfirmed.isEmpty())
             lines.add("effect unknown on " + unknown + (unknown > all ? "" : " of " + all)
                     + " instances: no key statuses");
         int open = all - outcome.applied() - outcome.rejected();
         // Instances report only their newest release, so after a later write, only the response knows about this one.
-        if (open > 0)
+        if (open > 0 && unconfirmed.isEmpty())
             lines.add(delivery.filter(any -> open == all)
                     .orElse("no report yet from " + open + " of " + all + " instances; see attune instances"));
         return lines;

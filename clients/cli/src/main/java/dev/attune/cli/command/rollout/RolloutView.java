@@ -255,6 +255,9 @@ final class RolloutView {
         int left = requireNonNullElse(rollout.left(), 0);
         counts.merge("LOST", -left, Integer::sum);
         counts.put("LEFT", left);
+        int delivered = requireNonNullElse(rollout.unconfirmed(), 0);
+        counts.merge("APPLIED", -delivered, Integer::sum);
+        counts.put("DELIVERED", delivered);
         counts.values().removeIf(count -> count == 0);
         return counts;
     }

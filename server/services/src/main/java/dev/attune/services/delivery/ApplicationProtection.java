@@ -1,0 +1,76 @@
+package dev.attune.services.delivery;
+
+import dev.attune.health.canary.Visibility;
+import dev.attune.services.autopilot.TrafficSurvey;
+import dev.attune.services.instances.ConnectedReaders;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides what the protection gives an application: a canary, only the bake time, or nothing. The list of rules and each write ask this class, so
+ * that they cannot disagree.
+ */
+public record ApplicationProtection(TrafficSurvey.Application traffic, ConnectedReaders readers) {
+    /** Returns the most that this traffic allows, as if every instance voted. */
+    static ApplicationProtection ofVoters(TrafficSurvey.Application traffic) {
+        return new ApplicationProtection(traffic, ConnectedReaders.NONE.withVoters(traffic.instances()));
+    }
+
+    /** Returns whether the application gets at least the bake time. */
+    public boolean isWatched() {
+        return readers.count() > 0 && traffic.visibility() != Visibility.NO_REPORTS;
+    }
+
+    /** Says what the application gets, and what is missing. */
+    public String describe() {
+        if (readers.count() == 0) return "it has no connected instance; applications that import its files test them";
+        Optional<String> gap = findGap();
+        if (gap.isPresent()) return (isWatched() ? "only the bake time: it " : "it ") + gap.get();
+        TrafficSurvey.Senders senders = traffic.senders();
+        if (senders != null && senders.hasOnlyLog())
+            return "a canary and the bake time, which see only its log (needed to see failing requests: request metrics, as from Actuator)";
+        return readers.needsListeners()
+                ? "a canary and the bake time; its clients do not confirm a release"
+                : "a canary and the bake time";
+    }
+
+    /** Returns why the application gets no canary, as the end of a sentence about it. */
+    Optional<String> findGap() {
+        if (readers.count() == 0) return Optional.of("has no connected instance");
+        if (traffic.visibility() == Visibility.NO_REPORTS) return Optional.of(describeMissingMetrics());
+        return findInstanceGap(readers).or(this::findUnmatched).or(() -> Optional.of(
+                        traffic.visibility().describeGap())
+                .filter(any -> traffic.visibility() != Visibility.CANARY));
+    }
+
+    /** Returns why these instances rule out a canary, whatever their metrics are. */
+    static Optional<String> findInstanceGap(ConnectedReaders readers) {
+        if (readers.voters() + readers.listening().size() >= ConnectedReaders.COMPARED_MIN) return Optional.empty();
+        return Optional.of(
+                readers.others() == 0 || readers.count() == 1
+                        ? "has only one instance"
+                        : "has clients that only observe, or read at their start or on a refresh (needed: two instances that vote or listen for changes)");
+    }
+
+    private String describeMissingMetrics() {
+        return readers.voters() > 0
+                ? Visibility.NO_REPORTS.describeGap()
+                : "reports no metrics (needed: --prometheus on the nodes, and a Prometheus that scrapes its request metrics)";
+    }
+
+    private Optional<String> findUnmatched() {
+        TrafficSurvey.Senders senders = traffic.senders();
+        Set<String> matched = senders == null ? Set.of() : senders.matched();
+        boolean hasStrangers = senders != null && !senders.unmatched().isEmpty();
+        // The first series of a voter may be on their way.
+        boolean canJudge = readers.needsListeners()
+                ? !readers.selectListeners(matched).isEmpty()
+                : !matched.isEmpty() || !hasStrangers;
+        if (canJudge) return Optional.empty();
+        return Optional.of(
+                senders != null && hasStrangers
+                        ? "has senders of metrics that match no instance: " + String.join(", ", senders.unmatched())
+                                + " (needed: an instance's id, pod, host name or address in its series)"
+                        : "has metrics for fewer than two of its instances (needed: series for each instance)");
+    }
+}

@@ -1,0 +1,26 @@
+package dev.attune.services.rollouts;
+
+import dev.attune.config.instance.InstanceScope;
+import java.util.Set;
+
+/** Tells the leader what the metrics say about instances, so that it can choose canaries. Thread-safe; blocks. */
+public interface MeasuredInstances {
+    /** For a node without metrics. */
+    MeasuredInstances UNKNOWN = new MeasuredInstances() {
+        @Override
+        public Set<String> listBusy(InstanceScope application) {
+            return Set.of();
+        }
+
+        @Override
+        public Set<String> listMatched(InstanceScope application) {
+            return Set.of();
+        }
+    };
+
+    /** Returns the ids of an application's instances that have work; empty if that is unknown. */
+    Set<String> listBusy(InstanceScope application);
+
+    /** Returns the ids of those that have series of their own. */
+    Set<String> listMatched(InstanceScope application);
+}

@@ -1,0 +1,242 @@
+package dev.attune.e2e.tuning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.attune.e2e.cluster.InProcessCli;
+import dev.attune.harness.node.ServerCluster;
+import dev.attune.ports.Ports;
+import dev.attune.services.auth.TokenService;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One node, and clients of Apollo's protocol whose scraped responses have the status that their configuration names. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+final class NonVotingCanaryIT {
+    private static final int STEP_MILLIS = 500;
+    private static final int HISTORY_SCRAPES = 18;
+    private static final int INSTANCES = 3;
+    private static final String STAGE = "testing on the canary";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final List<PollingClient> clients = new ArrayList<>();
+    private final Set<PollingClient> harmed = ConcurrentHashMap.newKeySet();
+    private final String apollo = "127.0.0.1:" + Ports.freeWith(-3, -1);
+    private final HttpServer metrics;
+    private final ServerCluster cluster;
+    private final InProcessCli attune;
+
+    NonVotingCanaryIT(@TempDir Path directory) throws Exception {
+        String token = TokenService.generate(new SecureRandom());
+        Path file = Files.writeString(directory.resolve("token"), token);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        cluster = ServerCluster.prepare(1, directory.resolve("cluster"))
+                .withArguments("--metric-step-ms", Integer.toString(STEP_MILLIS))
+                .withArguments("--bootstrap-token-file", file.toString())
+                .withArguments("--facade", "apollo=" + apollo + ",anonymous=" + file);
+        cluster.start();
+        attune = new InProcessCli(directory, cluster.endpoints().get(0), token);
+        metrics = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        metrics.start();
+        for (String each : List.of("shop", "leaving", "staged")) start(each, true);
+        start("reading", false);
+        ok("environment protect prod");
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> clients.stream().allMatch(each -> each.scrapes.get() >= HISTORY_SCRAPES));
+    }
+
+    @AfterAll
+    void stop() {
+        clients.forEach(PollingClient::stop);
+        metrics.stop(0);
+        cluster.close();
+    }
+
+    @Test
+    void goodWrite_isDelivered_andAHarmfulOneStaysOnOneInstance() {
+        String file = awaitRule("shop", "a canary and the bake time; its clients do not confirm");
+
+        assertThat(ok("set " + file + " banner hello"))
+                .contains(STAGE + " shop/apollo:", "delivered to 3 of 3 instances, but not confirmed")
+                .doesNotContain("warning", "applied on");
+        await().atMost(Duration.ofMinutes(1)).until(() -> listWithBanner("shop").size() == INSTANCES);
+
+        assertThat(attune.refused("", "set", file, "status", "500"))
+                .contains("was rolled back", "stopped on the canary shop/apollo:");
+        assertThat(harmed).filteredOn(each -> each.application.equals("shop")).hasSize(1);
+        assertThat(ok("get " + file)).contains("status=200");
+    }
+
+    @Test
+    void canaryThatLeaves_costsAGoodWriteASecondTest() throws Exception {
+        String file = awaitRule("leaving", "a canary and the bake time");
+        var write = attune.runUntilItSays(STAGE, "set", file, "banner", "hello");
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> !listWithBanner("leaving").isEmpty());
+        PollingClient canary = listWithBanner("leaving").get(0);
+
+        canary.stop();
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(ok("rollout list prod -o json"))
+                .contains("the first test failed on the canary leaving/apollo:"));
+        canary.listen();
+
+        assertThat(write.get().code()).as(write.get().text()).isZero();
+        assertThat(write.get().text()).contains("second test: ");
+    }
+
+    @Test
+    void stagedRelease_isJudgedByItsGuards() {
+        awaitRule("staged", "a canary and the bake time");
+        String release =
+                "release prod --strategy staged --stage 1:8 --guard default --wait --set staged/application.properties:";
+
+        assertThat(attune.refused("", (release + "status=500").split(" "))).contains("rolled back", "judged: errors");
+        assertThat(harmed).filteredOn(each -> each.application.equals("staged")).hasSize(1);
+    }
+
+    @Test
+    void clientsThatReadOnlyAtTheirStart_getNoCanary_asTheListSays() {
+        String gap = "has clients that only observe, or read at their start";
+        String file = awaitRule("reading", "only the bake time: it " + gap);
+
+        assertThat(ok("set " + file + " banner hello")).contains("no canary: reading " + gap);
+    }
+
+    private List<PollingClient> listWithBanner(String application) {
+        return clients.stream()
+                .filter(each -> each.application.equals(application) && each.banner.equals("hello"))
+                .toList();
+    }
+
+    private String awaitRule(String application, String text) {
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() ->
+                        assertThat(ok("application rules prod/" + application)).contains(text));
+        return toFile(application);
+    }
+
+    private static String toFile(String application) {
+        return "prod/" + application + "/application.properties";
+    }
+
+    private void start(String application, boolean listens) throws IOException {
+        attune.ok("status=200\nbanner=welcome\n", "put", toFile(application), "-f", "-");
+        StringBuilder targets = new StringBuilder();
+        for (int i = 1; i <= INSTANCES; i++) {
+            PollingClient client = new PollingClient(application, "192.0.2." + i);
+            clients.add(client);
+            client.read();
+            if (listens) client.listen();
+            String path = "/" + application + "/" + i;
+            metrics.createContext(path, client::serveMetrics);
+            targets.append(" --target apollo:" + client.address + "=http://127.0.0.1:"
+                    + metrics.getAddress().getPort() + path);
+        }
+        ok("metrics settings prod/" + application + targets);
+    }
+
+    private String ok(String command) {
+        return attune.ok("", command.split(" "));
+    }
+
+    private final class PollingClient {
+        private final String application;
+        private final String address;
+        private final AtomicInteger scrapes = new AtomicInteger();
+        private final Map<Integer, Integer> requests = new ConcurrentHashMap<>(Map.of(200, 0, 500, 0));
+        private volatile int status;
+        private volatile String banner = "";
+        private volatile boolean running = true;
+        private volatile Runnable disconnect = () -> {};
+
+        PollingClient(String application, String address) {
+            this.application = application;
+            this.address = address;
+        }
+
+        void read() throws IOException {
+            var keys = JSON.readTree(URI.create("http://" + apollo + "/configs/" + application
+                                    + "/default/application?ip=" + address)
+                            .toURL()
+                            .openStream())
+                    .path("configurations");
+            status = keys.path("status").asInt();
+            banner = keys.path("banner").asText();
+            if (status != 200) harmed.add(this);
+        }
+
+        void listen() {
+            running = true;
+            new Thread(() -> {
+                        try {
+                            for (long known = -1; running; read()) known = poll(known);
+                        } catch (IOException e) {
+                            running = false;
+                        }
+                    })
+                    .start();
+        }
+
+        private long poll(long known) throws IOException {
+            String namespaces = "[{\"namespaceName\":\"application\",\"notificationId\":" + known + "}]";
+            var connection = (HttpURLConnection)
+                    URI.create("http://" + apollo + "/notifications/v2?appId=" + application + "&ip=" + address
+                                    + "&notifications=" + URLEncoder.encode(namespaces, StandardCharsets.UTF_8))
+                            .toURL()
+                            .openConnection();
+            disconnect = connection::disconnect;
+            if (connection.getResponseCode() == HttpURLConnection.HTTP_NOT_MODIFIED) return known;
+            return JSON.readTree(connection.getInputStream())
+                    .path(0)
+                    .path("notificationId")
+                    .asLong();
+        }
+
+        void stop() {
+            running = false;
+            disconnect.run();
+        }
+
+        void serveMetrics(HttpExchange exchange) throws IOException {
+            try (exchange) {
+                if (!running) return;
+                scrapes.incrementAndGet();
+                requests.merge(status, 100, Integer::sum);
+                StringBuilder text = new StringBuilder("# TYPE http_server_requests_seconds summary\n");
+                requests.forEach((code, count) -> {
+                    String labels = "{uri=\"/\",status=\"" + code + "\"} ";
+                    text.append("http_server_requests_seconds_count" + labels + count + "\n");
+                    text.append("http_server_requests_seconds_sum" + labels + count / 50.0 + "\n");
+                });
+                byte[] body = text.toString().getBytes(StandardCharsets.UTF_8);
+                exchange.sendResponseHeaders(200, body.length);
+                exchange.getResponseBody().write(body);
+            }
+        }
+    }
+}

@@ -92,7 +92,7 @@ final class KindLog {
     }
 
     long bytes() {
-        long rows = operations.size() + instances.size() + runs.size();
+        long rows = (long) operations.size() + instances.size() + runs.size();
         for (Map<String, Map<String, Work>> step : followed.values())
             for (Map<String, Work> each : step.values()) rows += each.size();
         return ROW_BYTES * rows + (long) POINT_BYTES * points.size();

@@ -16,7 +16,10 @@ final class WorkLabels {
 
     /** Returns the value of the first of these labels that a series has; empty for none. */
     private static String find(Map<String, String> labels, String... names) {
-        for (String each : names) if (!labels.getOrDefault(each, "").isEmpty()) return labels.get(each);
+        for (String each : names) {
+            String value = labels.getOrDefault(each, "");
+            if (!value.isEmpty()) return value;
+        }
         return "";
     }
 

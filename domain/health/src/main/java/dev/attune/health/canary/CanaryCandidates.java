@@ -24,13 +24,6 @@ public final class CanaryCandidates {
         return both.isEmpty() ? recent : both;
     }
 
-    /** Returns the senders that have reported in the last 90 seconds. The name of one that matches an instance is that instance's id. */
-    public static Set<String> listSenders(TrafficLog log) {
-        Set<String> senders = new TreeSet<>();
-        log.readRecent().forEach(each -> senders.addAll(each.instances().names()));
-        return senders;
-    }
-
     private static Set<String> listBusy(Period period) {
         List<String> working = period.listWorking();
         ToDoubleFunction<String> work = name -> period.listKinds().stream()

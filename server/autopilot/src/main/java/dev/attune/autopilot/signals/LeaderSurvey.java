@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.health.bake.IncidentRule;
-import dev.attune.health.canary.CanaryCandidates;
 import dev.attune.health.canary.Visibility;
-import dev.attune.health.work.TrafficLog;
 import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
 import dev.attune.services.autopilot.TrafficSurvey;
@@ -17,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +24,6 @@ public final class LeaderSurvey implements TrafficSurvey {
     public static final int HISTORY_STEPS = 7;
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderSurvey.class);
-    private static final int SENDERS_NAMED = 3;
     private static final String ASK = "survey";
     private static final String ASK_INCIDENTS = "incidents";
     private static final String ALL = "all";
@@ -105,24 +101,31 @@ public final class LeaderSurvey implements TrafficSurvey {
         ObjectNode response =
                 Json.object().put("complete", traffic.sinceMillis() <= now - steps().times(HISTORY_STEPS));
         ObjectNode applications = response.putObject(APPLICATIONS);
-        for (SignalScope each : all ? node.signals().listConnected() : List.of(wanted)) {
-            if (!each.environment().equals(wanted.environment())) continue;
-            List<String> connected = node.roster().connected(each);
-            InstanceScope scope = new InstanceScope(each.environment(), each.application());
-            applications.putPOJO(each.application(), traffic.read(scope, now, log -> describe(log, connected)));
-        }
+        List<SignalScope> scopes = (all ? node.signals().listConnected() : List.of(wanted))
+                .stream()
+                        .filter(each -> each.environment().equals(wanted.environment()))
+                        .toList();
+        node.signals().prepare(scopes, now);
+        scopes.forEach(each -> applications.putPOJO(each.application(), describe(each)));
         return response;
     }
 
-    private static Application describe(TrafficLog log, List<String> connected) {
-        Set<String> senders = CanaryCandidates.listSenders(log);
-        Set<String> matched = new TreeSet<>(connected);
-        matched.retainAll(senders);
-        List<String> unmatched = senders.stream()
-                .filter(each -> !matched.contains(each))
-                .limit(SENDERS_NAMED)
-                .toList();
-        return new Application(
-                connected.size(), Visibility.of(log), new Senders(matched, unmatched, Visibility.isOnlyLog(log)));
+    private Application describe(SignalScope scope) {
+        long now = node.clock().millis();
+        int instances = node.roster().connected(scope).size();
+        MetricCoverage coverage = node.signals().readCoverage(scope, now);
+        return traffic.read(
+                new InstanceScope(scope.environment(), scope.application()),
+                now,
+                log -> new Application(
+                        instances,
+                        Visibility.of(log),
+                        new Senders(
+                                coverage.matched(),
+                                coverage.unmatched(),
+                                coverage.ambiguous(),
+                                coverage.outage(),
+                                coverage.isFromPrometheus(),
+                                Visibility.isOnlyLog(log))));
     }
 }

@@ -14,6 +14,7 @@ import dev.attune.autopilot.signals.LogLineRoutes;
 import dev.attune.autopilot.signals.SessionSignalSink;
 import dev.attune.autopilot.signals.SignalNode;
 import dev.attune.autopilot.signals.SignalRoutes;
+import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.autopilot.signals.SignalService;
 import dev.attune.autopilot.signals.SignalSettingsRoutes;
 import dev.attune.autopilot.tuning.TuningWiring;
@@ -98,7 +99,9 @@ final class AutopilotWiring implements Autopilot {
 
             @Override
             public Set<String> listMatched(InstanceScope application) {
-                return traffic().read(application, clock.millis(), CanaryCandidates::listSenders);
+                SignalScope scope = new SignalScope(application.environment(), application.application());
+                signals.signals().prepare(Set.of(scope), clock.millis());
+                return signals.signals().readCoverage(scope, clock.millis()).matched();
             }
         };
     }

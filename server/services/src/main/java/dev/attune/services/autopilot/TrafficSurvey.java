@@ -37,7 +37,17 @@ public interface TrafficSurvey {
      *
      * @param matched the ids of the connected instances that have series of their own
      * @param unmatched the names of some senders that match no instance
+     * @param ambiguous some that match several instances, or share their instance with another
+     * @param outage why Prometheus gave no metrics; empty if it did, or was not asked
      * @param hasOnlyLog whether only their log justifies a canary
      */
-    record Senders(Set<String> matched, List<String> unmatched, boolean hasOnlyLog) {}
+    record Senders(
+            Set<String> matched,
+            List<String> unmatched,
+            List<String> ambiguous,
+            String outage,
+            boolean isFromPrometheus,
+            boolean hasOnlyLog) {
+        public static final Senders UNKNOWN = new Senders(Set.of(), List.of(), List.of(), "", false, false);
+    }
 }

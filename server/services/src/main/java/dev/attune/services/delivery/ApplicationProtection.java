@@ -3,6 +3,7 @@ package dev.attune.services.delivery;
 import dev.attune.health.canary.Visibility;
 import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.instances.ConnectedReaders;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,7 +19,9 @@ public record ApplicationProtection(TrafficSurvey.Application traffic, Connected
 
     /** Returns whether the application gets at least the bake time. */
     public boolean isWatched() {
-        return readers.count() > 0 && traffic.visibility() != Visibility.NO_REPORTS;
+        return readers.count() > 0
+                && traffic.visibility() != Visibility.NO_REPORTS
+                && senders().outage().isEmpty();
     }
 
     /** Says what the application gets, and what is missing. */
@@ -26,8 +29,7 @@ public record ApplicationProtection(TrafficSurvey.Application traffic, Connected
         if (readers.count() == 0) return "it has no connected instance; applications that import its files test them";
         Optional<String> gap = findGap();
         if (gap.isPresent()) return (isWatched() ? "only the bake time: it " : "it ") + gap.get();
-        TrafficSurvey.Senders senders = traffic.senders();
-        if (senders != null && senders.hasOnlyLog())
+        if (senders().hasOnlyLog())
             return "a canary and the bake time, which see only its log (needed to see failing requests: request metrics, as from Actuator)";
         return readers.needsListeners()
                 ? "a canary and the bake time; its clients do not confirm a release"
@@ -37,7 +39,10 @@ public record ApplicationProtection(TrafficSurvey.Application traffic, Connected
     /** Returns why the application gets no canary, as the end of a sentence about it. */
     Optional<String> findGap() {
         if (readers.count() == 0) return Optional.of("has no connected instance");
-        if (traffic.visibility() == Visibility.NO_REPORTS) return Optional.of(describeMissingMetrics());
+        if (!senders().outage().isEmpty())
+            return Optional.of("cannot be judged at present: " + senders().outage());
+        if (traffic.visibility() == Visibility.NO_REPORTS)
+            return describeStrangers().or(() -> Optional.of(describeMissingMetrics()));
         return findInstanceGap(readers).or(this::findUnmatched).or(() -> Optional.of(
                         traffic.visibility().describeGap())
                 .filter(any -> traffic.visibility() != Visibility.CANARY));
@@ -53,24 +58,34 @@ public record ApplicationProtection(TrafficSurvey.Application traffic, Connected
     }
 
     private String describeMissingMetrics() {
+        if (senders().isFromPrometheus())
+            return "has no request metrics in Prometheus (needed: a scrape of each instance, with metrics such as Actuator's)";
         return readers.voters() > 0
                 ? Visibility.NO_REPORTS.describeGap()
                 : "reports no metrics (needed: --prometheus on the nodes, and a Prometheus that scrapes its request metrics)";
     }
 
     private Optional<String> findUnmatched() {
-        TrafficSurvey.Senders senders = traffic.senders();
-        Set<String> matched = senders == null ? Set.of() : senders.matched();
-        boolean hasStrangers = senders != null && !senders.unmatched().isEmpty();
-        // The first series of a voter may be on their way.
-        boolean canJudge = readers.needsListeners()
-                ? !readers.selectListeners(matched).isEmpty()
-                : !matched.isEmpty() || !hasStrangers;
-        if (canJudge) return Optional.empty();
-        return Optional.of(
-                senders != null && hasStrangers
-                        ? "has senders of metrics that match no instance: " + String.join(", ", senders.unmatched())
-                                + " (needed: an instance's id, pod, host name or address in its series)"
-                        : "has metrics for fewer than two of its instances (needed: series for each instance)");
+        Set<String> matched = senders().matched();
+        // The first series of a voter may be on their way, so only senders in its place rule it out.
+        if (!readers.needsListeners()) return matched.isEmpty() ? describeStrangers() : Optional.empty();
+        if (!readers.selectListeners(matched).isEmpty()) return Optional.empty();
+        return describeStrangers()
+                .or(() -> Optional.of(
+                        "has metrics for fewer than two of its instances (needed: series for each instance)"));
+    }
+
+    private Optional<String> describeStrangers() {
+        TrafficSurvey.Senders senders = senders();
+        if (!senders.ambiguous().isEmpty())
+            return Optional.of("has ambiguous senders of metrics: " + String.join(", ", senders.ambiguous())
+                    + " (needed: a label job or application with its name, and one sender for each instance)");
+        if (senders.unmatched().isEmpty()) return Optional.empty();
+        return Optional.of("has senders of metrics that match no instance: " + String.join(", ", senders.unmatched())
+                + " (needed: an instance's id, pod, host name or address in its series)");
+    }
+
+    private TrafficSurvey.Senders senders() {
+        return Objects.requireNonNullElse(traffic.senders(), TrafficSurvey.Senders.UNKNOWN);
     }
 }

@@ -120,7 +120,11 @@ public final class CanaryJudge {
     private Decision decideOpen(StageReview review, CanaryRule rule, Stage stage, long steps) {
         String reason = review.stage().reason();
         boolean isIdle = stage.mayReplace && rule.needsReplacement();
-        boolean endsQuietly = steps >= CanaryRule.STAGE_STEPS && stage.hasHistory && rule.isQuiet();
+        // The value arrives in the middle of a step, so guards that lack only time pass in the next one.
+        boolean lacksOnlyTime = !review.stage().tiles().isEmpty()
+                && listOpenGuards(review).findAny().isEmpty();
+        boolean endsQuietly =
+                steps >= CanaryRule.STAGE_STEPS + (lacksOnlyTime ? 1 : 0) && stage.hasHistory && rule.isQuiet();
         if (!isIdle && !endsQuietly && !stage.isOverdue) return new Decision(Result.WAITING, reason);
 
         Optional<String> errors = rule.findExcessFailures();

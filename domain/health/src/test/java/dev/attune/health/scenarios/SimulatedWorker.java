@@ -110,8 +110,10 @@ final class SimulatedWorker {
                 Steps.DEFAULT.times(CanaryRule.STAGE_STEPS),
                 StageEvaluator.DEFAULT.pointsMin());
         while (true) {
+            // A canary gets the value in the middle of a step.
+            long elapsedMillis = Math.max(0, now - STEP / 2) * 1_000L;
             var stage =
-                    new StageEvidence(List.of(), new StageEvidence.Canaries(1, 1, 0, 0), newErrors, now * 1_000L, "");
+                    new StageEvidence(List.of(), new StageEvidence.Canaries(1, 1, 0, 0), newErrors, elapsedMillis, "");
             CanaryCondition condition = CanaryCondition.read(log, reference, canaries, changedStep);
             StageReview review =
                     analyze(canary).review(evaluator, CanaryJudge.GUARDS, stage, Map.of(), before, condition);

@@ -157,6 +157,18 @@ final class WorkerScenariosTest {
     }
 
     @Test
+    void aQuietCanaryThatSucceedsPasses() {
+        Map<String, String> labels = Map.of("code_function", "poll", "outcome", "SUCCESS");
+        SimulatedWorker.Load job =
+                (time, isBroken, timers) -> timers.record(0, "tasks_scheduled_execution_seconds", labels, 1, 0.1);
+
+        assertThat(new SimulatedWorker(2, job, false, HISTORY)
+                        .runProtected(0, false)
+                        .result())
+                .isEqualTo(CanaryJudge.Result.PASSED);
+    }
+
+    @Test
     void aSteadyListenerThatStopsIsReportedButNotUndone() {
         SimulatedWorker worker = new SimulatedWorker(3, consumeUntil(0), true, HOUR);
         Bake bake = worker.release(false);

@@ -5,6 +5,8 @@ import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.memory.Reservation;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.signals.series.ExternalQuery;
 import dev.attune.signals.series.PromQlTemplate;
@@ -17,8 +19,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,11 +39,14 @@ public final class PrometheusClient {
     private static final int RESPONSE_BYTES_MAX = 64 << 10;
 
     private static final int RECEIVING_BYTES_MAX = 4 << 20;
+    private static final int SERIES_BYTES_MAX = 16 << 20;
     private static final int RULES_BYTES_MAX = 4 << 20;
     private static final Duration RULES_VALIDITY = Duration.ofSeconds(30);
 
     private final Map<PrometheusServer, CachedRules> rules = new HashMap<>();
     private final MemoryPool receiving = new MemoryPool("PromQL responses", () -> RECEIVING_BYTES_MAX);
+    private final MemoryPool selecting = new MemoryPool(
+            "Prometheus series", () -> Math.min(SERIES_BYTES_MAX, Runtime.getRuntime().maxMemory() / 32));
     private volatile Map<String, PrometheusServer> servers = Map.of();
     // Created on first use, because it loads all of TLS.
     private @Nullable HttpClient http;
@@ -48,14 +56,18 @@ public final class PrometheusClient {
         servers = Map.copyOf(byEnvironment);
     }
 
+    /** Returns the server of an environment. */
+    public Optional<PrometheusServer> findServer(String environment) {
+        return Optional.ofNullable(servers.getOrDefault(environment, servers.get(PrometheusServer.ANY_ENVIRONMENT)));
+    }
+
     /**
      * Fills the placeholders of the application and runs a query. The future never fails.
      *
      * @param instances the ids of the connected instances
      */
     CompletableFuture<PrometheusResponse> query(SignalScope scope, ExternalQuery query, Collection<String> instances) {
-        PrometheusServer server =
-                servers.getOrDefault(scope.environment(), servers.get(PrometheusServer.ANY_ENVIRONMENT));
+        PrometheusServer server = findServer(scope.environment()).orElse(null);
         if (server == null)
             return CompletableFuture.completedFuture(PrometheusResponse.failure("no Prometheus is configured for "
                     + scope.environment() + "; an administrator starts every node with --prometheus URL"));
@@ -68,27 +80,68 @@ public final class PrometheusClient {
                         scope.application(),
                         "instances",
                         PromQlTemplate.matchAny(instances)));
+        Reservation held = receiving.reservation();
+        return http().sendAsync(createQuery(server, text, query.atMillis()), head -> new BoundedText(RESPONSE_BYTES_MAX, TIMEOUT, held::tryResize))
+                .thenApply(response -> PrometheusResponse.parse(response.statusCode(), response.body()))
+                .whenComplete((response, failure) -> held.close())
+                .exceptionally(failure -> describe(server, Problems.unwrap(failure)));
+    }
+
+    /** @param atMillis 0 for the server's present */
+    private static HttpRequest createQuery(PrometheusServer server, String text, long atMillis) {
         String form = "query=" + URLEncoder.encode(text, StandardCharsets.UTF_8) + "&timeout=" + TIMEOUT.toSeconds()
-                + (query.atMillis() == 0
-                        ? ""
-                        : "&time=" + BigDecimal.valueOf(query.atMillis(), 3).toPlainString());
+                + (atMillis == 0 ? "" : "&time=" + BigDecimal.valueOf(atMillis, 3).toPlainString());
         HttpRequest.Builder request = HttpRequest.newBuilder(server.queryAddress())
                 .timeout(TIMEOUT)
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(HttpRequest.BodyPublishers.ofString(form));
         server.headers().forEach(request::setHeader);
-        Reservation held = receiving.reservation();
-        return http().sendAsync(request.build(), head -> new BoundedText(RESPONSE_BYTES_MAX, TIMEOUT, held::tryResize))
-                .thenApply(response -> PrometheusResponse.parse(response.statusCode(), response.body()))
-                .whenComplete((response, failure) -> held.close())
-                .exceptionally(failure -> describe(server, Problems.unwrap(failure)));
+        return request.build();
+    }
+
+    /**
+     * Runs a query that returns many series, on the server of an environment that has one. The future fails with {@code TOO_LARGE} or {@code
+     * UNAVAILABLE}, and a message that completes a sentence.
+     *
+     * @param workers parses the result, and completes the future
+     */
+    public CompletableFuture<List<RawSeries>> select(String environment, String text, long atMillis, Executor workers) {
+        PrometheusServer server = findServer(environment).orElseThrow();
+        Reservation held = selecting.reservation();
+        return http().sendAsync(
+                        createQuery(server, text, atMillis),
+                        head -> new BoundedText(SERIES_BYTES_MAX, TIMEOUT, held::tryResize))
+                .handleAsync(
+                        (response, failure) -> {
+                            try (held) {
+                                if (failure != null) throw describeSelection(server, Problems.unwrap(failure));
+                                return readSeries(response.statusCode(), response.body());
+                            }
+                        },
+                        workers);
+    }
+
+    private static List<RawSeries> readSeries(int status, String body) {
+        Optional<List<RawSeries>> series = status == 200 ? RawSeries.parseAll(body) : Optional.empty();
+        return series.orElseThrow(() -> new AttuneException(
+                ErrorCode.UNAVAILABLE,
+                status == 200
+                        ? "Prometheus returned an incomplete result"
+                        : "Prometheus refused the query with status " + status));
+    }
+
+    private static AttuneException describeSelection(PrometheusServer server, Throwable cause) {
+        String message = String.valueOf(cause.getMessage());
+        return message.contains(BoundedText.TOO_LARGE) || message.contains(BoundedText.NO_MEMORY)
+                ? new AttuneException(ErrorCode.TOO_LARGE, "the result of Prometheus is too large")
+                : new AttuneException(ErrorCode.UNAVAILABLE, describe(server, cause).reading().missing());
     }
 
     private record CachedRules(long requestedNanos, CompletableFuture<AlertRules> result) {}
 
     /** Returns the alerting rules of an environment's server, which are cached briefly. The future never fails. */
     synchronized CompletableFuture<AlertRules> listAlertRules(String environment) {
-        PrometheusServer server = servers.getOrDefault(environment, servers.get(PrometheusServer.ANY_ENVIRONMENT));
+        PrometheusServer server = findServer(environment).orElse(null);
         if (server == null)
             return CompletableFuture.completedFuture(
                     AlertRules.unknown("no Prometheus is configured to list its rules"));

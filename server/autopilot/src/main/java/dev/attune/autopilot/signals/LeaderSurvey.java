@@ -10,6 +10,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.signals.series.Steps;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,6 +90,9 @@ public final class LeaderSurvey implements TrafficSurvey {
         long now = node.clock().millis();
         ObjectNode response = Json.object();
         ObjectNode applications = response.putObject(APPLICATIONS);
+        List<SignalScope> scopes = new ArrayList<>();
+        names.forEach(each -> scopes.add(new SignalScope(environment, each.asText())));
+        node.signals().prepare(scopes, now);
         for (JsonNode name : names)
             traffic.read(new InstanceScope(environment, name.asText()), now, IncidentRule::find)
                     .ifPresent(found -> applications.putPOJO(

@@ -46,6 +46,21 @@ public final class LeaderTraffic implements TrafficSource {
     }
 
     @Override
+    public boolean isImported(InstanceScope application, long nowMillis) {
+        return signals.imports().covers(toScope(application), nowMillis);
+    }
+
+    @Override
+    public boolean follow(InstanceScope application, long nowMillis) {
+        return signals.imports().follow(toScope(application), nowMillis);
+    }
+
+    @Override
+    public Optional<String> findGap(InstanceScope application, long sinceMillis, long nowMillis) {
+        return signals.imports().findGap(toScope(application), sinceMillis, nowMillis);
+    }
+
+    @Override
     public <T> T read(InstanceScope application, long nowMillis, Function<TrafficLog, T> reader) {
         SignalScope scope = toScope(application);
         if (signals.sinceMillis(scope) == Long.MAX_VALUE)

@@ -90,6 +90,8 @@ public final class GuardHistoryCheck implements GuardCheck {
         List<GuardSpec> specs = guards.read(text);
         long now = clock.millis();
         node.signals().want(scope, "guards/" + text.hashCode(), Guards.selectors(specs), now + KEPT_MILLIS);
+        if (specs.stream().anyMatch(GuardSpec.Http.class::isInstance))
+            node.signals().prepare(List.of(scope), now);
         Disturbances disturbances = times.findDisturbances(scope, 0);
         boolean hasOtherWork = new LeaderTraffic(node.signals())
                 .read(new InstanceScope(scope.environment(), scope.application()), now, TrafficLog::hasOtherWork);

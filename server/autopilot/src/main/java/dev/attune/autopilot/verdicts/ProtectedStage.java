@@ -51,12 +51,14 @@ final class ProtectedStage {
      * Returns the verdict on a test.
      *
      * @param reviews what the guards say about each application that has a canary
+     * @param gaps why the metrics of some applications cannot be read
      * @param changedMillis when the present canaries got the release
      */
     VerdictRecord decide(
             Rollout rollout,
             ComparisonGroups sides,
             Map<SignalScope, StageReview> reviews,
+            Map<SignalScope, String> gaps,
             long changedMillis,
             long nowMillis) {
         RolloutRecord record = rollout.record();
@@ -73,7 +75,13 @@ final class ProtectedStage {
         boolean hasHistory = traffic.sinceMillis() <= nowMillis - steps.times(LeaderSurvey.HISTORY_STEPS);
         boolean mayReplace = record.kind() == RolloutKind.PROTECTED_WRITE && idleSteps.size() < REPLACEMENTS_MAX;
         SortedMap<SignalScope, Decision> decisions = new TreeMap<>();
+        // After a failed test, only evidence releases the write.
+        Result blind = !overdue ? Result.WAITING : record.isSecondTest() ? Result.UNTESTED : Result.NOT_JUDGED;
         reviews.forEach((scope, review) -> {
+            if (gaps.containsKey(scope) && !review.stage().verdict().rollsBack()) {
+                decisions.put(scope, new Decision(blind, review.stage().reason()));
+                return;
+            }
             var stage = new CanaryJudge.Stage(
                     sides.list(scope, ComparisonSide.CANARY), steps.at(changedMillis), hasHistory, overdue, mayReplace);
             decisions.put(scope, ask(record, scope, nowMillis, (judge, log) -> judge.decide(review, log, stage)));

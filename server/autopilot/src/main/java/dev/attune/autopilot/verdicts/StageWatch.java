@@ -63,6 +63,7 @@ final class StageWatch {
     private static final long DEPLOYMENT_MARGIN_MILLIS = 600_000;
 
     private static final int WARNINGS_MAX = 20;
+    private static final int RESUMPTIONS_MAX = 2;
     private static final Comparator<StageReview> SEVERITY = Comparator.comparing(
                     (StageReview each) -> each.stage().verdict().rollsBack())
             .thenComparing(StageReview::concern)
@@ -81,6 +82,9 @@ final class StageWatch {
     private final Map<String, Double> earlier = new HashMap<>();
     private final Map<String, Double> inStage = new HashMap<>();
     private SortedMap<SignalScope, SortedMap<String, ComparisonSide>> compared = new TreeMap<>();
+    // Why the metrics of an application cannot be read from Prometheus.
+    private final Map<SignalScope, String> gaps = new HashMap<>();
+    private int resumptions;
     private String owner = "";
     private boolean protects;
     private boolean retests;
@@ -130,6 +134,7 @@ final class StageWatch {
         // The baseline also changes within a stage, when instances are replaced.
         for (SignalScope scope : compared.keySet())
             signals.compare(scope, sides.byScope().getOrDefault(scope, new TreeMap<>()));
+        if (hasHttpGuard()) sides.byScope().keySet().forEach(each -> signals.imports().follow(each, nowMillis));
         if (!sides.settled()) return Optional.empty();
         if (changedAtMillis < 0) {
             calmMillis = compared.keySet().stream()
@@ -141,6 +146,7 @@ final class StageWatch {
         long step = signals.steps().at(nowMillis);
         if (step == checkedStep) return Optional.empty();
         checkedStep = step;
+        if (hasHttpGuard()) findGaps(sides, nowMillis);
         charts.moveTo(record.step());
         Strategy.Progressive progressive = (Strategy.Progressive) record.plan().strategy();
         long minimum = progressive.stages().get(stage).minimumMillis();
@@ -148,6 +154,18 @@ final class StageWatch {
         VerdictRecord verdict = protection.awaitRecovery(rollout, sides, changedAtMillis, nowMillis);
         return Optional.of(new Finding(
                 verdict, evidence(record, verdict.judgement(), verdict.reason(), new EvidenceCollector(), nowMillis)));
+    }
+
+    /** Missing metrics must not look like a canary that hangs, so the comparison starts again after a gap. A protected write cannot wait for ever. */
+    private void findGaps(ComparisonGroups sides, long nowMillis) {
+        boolean hadGap = !gaps.isEmpty();
+        gaps.clear();
+        long sinceMillis = protects && resumptions >= RESUMPTIONS_MAX ? changedAtMillis : nowMillis;
+        for (SignalScope scope : sides.byScope().keySet())
+            signals.imports().findGap(scope, sinceMillis, nowMillis).ifPresent(reason -> gaps.put(scope, reason));
+        if (!hadGap || !gaps.isEmpty()) return;
+        changedAtMillis = Math.max(changedAtMillis, nowMillis);
+        resumptions++;
     }
 
     private Finding judge(Rollout current, ComparisonGroups sides, long minimumMillis, long nowMillis) {
@@ -168,7 +186,7 @@ final class StageWatch {
             reviews.put(scope, one);
         }
         if (protects) {
-            VerdictRecord decided = protection.decide(current, sides, reviews, changedAtMillis, nowMillis);
+            VerdictRecord decided = protection.decide(current, sides, reviews, gaps, changedAtMillis, nowMillis);
             return new Finding(decided, evidence(record, decided.judgement(), decided.reason(), shown, nowMillis));
         }
         Optional<SignalScope> worstScope = reviews.keySet().stream()
@@ -288,6 +306,12 @@ final class StageWatch {
                 signals.sinceMillis(scope) <= learnedUntil - signals.steps().times(WARM_STEPS);
         StageEvidence stage =
                 new StageEvidence(List.of(), sides.canaries(), warm ? errors : List.of(), elapsed, deployment);
+        String gap = gaps.get(scope);
+        if (gap != null) {
+            StageVerdict known = evaluator.evaluate(stage);
+            return StageReview.of(
+                    new StageVerdict(Verdict.INCONCLUSIVE, gap, List.of()).atLeast(known.verdict(), known.reason()));
+        }
         Change change = new Change(begunMillis, changedAtMillis, calmMillis);
         Disturbances others = times.findDisturbances(scope, rollout);
         Function<LeaderSignalStore.View, StageAnalysis> analyze = view ->

@@ -1,5 +1,6 @@
 package dev.attune.autopilot.wiring;
 
+import dev.attune.autopilot.imports.PrometheusImport;
 import dev.attune.autopilot.otlp.OtlpRoutes;
 import dev.attune.autopilot.prometheus.AlertRoutes;
 import dev.attune.autopilot.prometheus.AlertService;
@@ -47,6 +48,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Wires metric ingestion and its two consumers: guarded rollouts and tuning. */
 final class AutopilotWiring implements Autopilot {
@@ -60,6 +62,7 @@ final class AutopilotWiring implements Autopilot {
     private final Guards guards;
     private final RolloutTimes rolloutTimes;
     private final PrometheusClient prometheus = new PrometheusClient();
+    private final PrometheusImport imports;
     private final AlertService alerts;
 
     AutopilotWiring(AutopilotProvider.Host host, AutopilotProvider.Sources sources) {
@@ -80,6 +83,8 @@ final class AutopilotWiring implements Autopilot {
                 clock,
                 host.steps(),
                 host.memory()));
+        this.imports = new PrometheusImport(signals.signals(), prometheus, host.workers(), clock);
+        signals.signals().importWith(imports);
         this.access = new SignalService(signals, reads, new Audit(clock));
         this.survey = new LeaderSurvey(signals);
     }
@@ -123,8 +128,9 @@ final class AutopilotWiring implements Autopilot {
     }
 
     @Override
-    public ProblemSource droppedMetrics() {
-        return new DroppedMetrics(signals.signals());
+    public ProblemSource metricProblems() {
+        ProblemSource dropped = new DroppedMetrics(signals.signals());
+        return now -> Stream.of(dropped, imports).flatMap(each -> each.find(now).stream()).toList();
     }
 
     @Override
@@ -195,6 +201,7 @@ final class AutopilotWiring implements Autopilot {
                 clock,
                 host.memory().requests());
         leader.every(1, "external-queries", () -> Futures.await(poller.pollDue()));
+        leader.every(1, "prometheus-import", imports::runRound);
         new Scraper(
                         signals,
                         () -> host.status().get().isLeader(),

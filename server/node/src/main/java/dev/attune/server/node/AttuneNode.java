@@ -366,7 +366,7 @@ public final class AttuneNode implements AutoCloseable {
                         new UnmatchedRules(
                                 new KeyspaceClient(core.keyspace()),
                                 files.pipeline().rules()));
-        problems.local().add("metrics", autopilot.droppedMetrics());
+        problems.local().add("metrics", autopilot.metricProblems());
         problems.addRollouts(rollouts);
         problems.mount(table, leader);
         tuning.start(table, leader::every);

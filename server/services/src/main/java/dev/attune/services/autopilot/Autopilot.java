@@ -15,8 +15,8 @@ public interface Autopilot {
 
     InstanceMetricSink metricSink();
 
-    /** Returns the check for applications whose series this node has dropped. */
-    ProblemSource droppedMetrics();
+    /** Returns the check for applications whose series this node has dropped, or cannot read from Prometheus. */
+    ProblemSource metricProblems();
 
     /** Returns the data of the bake time. */
     TrafficSource traffic();

@@ -20,6 +20,21 @@ public interface TrafficSource {
     /** Returns the applications that have connected instances. */
     List<InstanceScope> listConnected();
 
+    /** Returns whether an application sends nothing, so that its traffic would be read from Prometheus. */
+    default boolean isImported(InstanceScope application, long nowMillis) {
+        return false;
+    }
+
+    /** Keeps the traffic of such an application current for the next 30 seconds. Returns false while its past is still being read. */
+    default boolean follow(InstanceScope application, long nowMillis) {
+        return true;
+    }
+
+    /** Returns why the traffic of such an application has been missing at some time since {@code sinceMillis}. */
+    default Optional<String> findGap(InstanceScope application, long sinceMillis, long nowMillis) {
+        return Optional.empty();
+    }
+
     /** Runs a function on an application's log, which is empty if it has reported nothing. The function must not block, or retain the log. */
     <T> T read(InstanceScope application, long nowMillis, Function<TrafficLog, T> reader);
 

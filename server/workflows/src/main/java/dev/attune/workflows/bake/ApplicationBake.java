@@ -326,19 +326,31 @@ final class ApplicationBake {
                         found -> reporter.publish(view, found, listSuspects(found), nowMillis),
                         () -> reporter.end(bake.hasRecovered()));
 
-        boolean reports = bake.hasReference() || readTraffic(nowMillis, TrafficLog::isReporting);
+        boolean reports = bake.hasReference()
+                || readTraffic(nowMillis, TrafficLog::isReporting)
+                || context.traffic().findGap(application, nowMillis, nowMillis).isPresent();
         bake.takeVerdicts().forEach((number, verdict) -> {
             TracedWrite write = writes.get(number);
             // An application that reports nothing is followed only for its deaths.
             if (verdict.result() == BakeVerdict.Result.BAKING && !reports) untilMillis.remove(number);
             else if ((write == null || !write.isTuningStep())
                     && (untilMillis.containsKey(number) || verdict.result() == BakeVerdict.Result.WORSE))
-                storeResult(view, number, verdict);
+                storeResult(view, number, write == null ? verdict : requireTraffic(verdict, write, nowMillis));
         });
         writes.keySet().removeIf(each -> !bake.concerns(each));
         untilMillis.keySet().retainAll(writes.keySet());
         reactions.keySet().retainAll(writes.keySet());
         if (!bake.isOver()) storeCheckpoint(nowMillis);
+    }
+
+    /** Harm may have gone unseen while Prometheus could not be read. */
+    private BakeVerdict requireTraffic(BakeVerdict verdict, TracedWrite write, long nowMillis) {
+        if (verdict.result() == BakeVerdict.Result.BAKING || verdict.result() == BakeVerdict.Result.WORSE)
+            return verdict;
+        return context.traffic()
+                .findGap(application, write.timeMillis(), nowMillis)
+                .map(reason -> new BakeVerdict(BakeVerdict.Result.NOT_JUDGED, reason))
+                .orElse(verdict);
     }
 
     private void storeResult(StoreView view, long write, BakeVerdict verdict) {

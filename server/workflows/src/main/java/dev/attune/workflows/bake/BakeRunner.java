@@ -55,12 +55,16 @@ public final class BakeRunner {
     private final StoredReferences references;
     private final Map<InstanceScope, ApplicationBake> bakes = new LinkedHashMap<>();
     private final List<OpenWrite> inProgress = new ArrayList<>();
+    // The writes of applications whose past is still being read from Prometheus, oldest first.
+    private final List<WaitingWrite> waiting = new ArrayList<>();
     // What a round fails to store waits for the next one.
     private final Map<Bytes, Operation> unstored = new LinkedHashMap<>();
     private long leadingSinceMillis = Long.MAX_VALUE;
     private long inheritedRevision;
 
     private record OpenWrite(TracedWrite write, List<InstanceScope> users, boolean isOnCanary) {}
+
+    private record WaitingWrite(TracedWrite write, List<InstanceScope> users) {}
 
     public BakeRunner(
             KeyspaceClient store,
@@ -91,6 +95,7 @@ public final class BakeRunner {
         }
 
         new Transactions(store).read(ReadLevel.STALE, view -> followWrites(view, clock.millis()));
+        bakes.keySet().forEach(each -> traffic.follow(each, clock.millis()));
         List<RuntimeException> failures = new ArrayList<>();
         Set<InstanceScope> connected = new HashSet<>(traffic.listConnected());
         // All undos come first, because a shared file is the suspect of several reports.
@@ -122,6 +127,7 @@ public final class BakeRunner {
     private long takeOver(StoreView view, long nowMillis) {
         bakes.clear();
         inProgress.clear();
+        waiting.clear();
         unstored.clear();
         Map<InstanceScope, BakeCheckpoint> checkpoints = new LinkedHashMap<>();
         for (KeyValue each : view.range(BakeCheckpoint.ALL))
@@ -173,17 +179,31 @@ public final class BakeRunner {
             Map<String, FileUsers> users = new HashMap<>();
             for (TracedWrite write : feed.readNew(view, followed.keySet(), nowMillis)) {
                 FileUsers known = users.computeIfAbsent(write.environment(), name -> new FileUsers(view, name));
-                add(
-                        view,
+                waiting.add(new WaitingWrite(
                         write,
                         followed.getOrDefault(write.environment(), List.of()).stream()
                                 .filter(each -> write.files().stream()
                                         .anyMatch(edit -> known.uses(each.application(), edit.file())))
-                                .toList(),
-                        nowMillis);
+                                .toList()));
             }
         }
+        addWaiting(view, nowMillis);
         return view.revision();
+    }
+
+    /** A bake time takes its reference when it begins, so the past must be there by then. */
+    private void addWaiting(StoreView view, long nowMillis) {
+        Map<InstanceScope, Boolean> hasPast = new HashMap<>();
+        for (ListIterator<WaitingWrite> all = waiting.listIterator(); all.hasNext(); ) {
+            WaitingWrite each = all.next();
+            Map<Boolean, List<InstanceScope>> users = each.users.stream()
+                    .collect(Collectors.partitioningBy(user -> waiting.size() > OPEN_WRITES_MAX
+                            || hasPast.computeIfAbsent(user, absent -> traffic.follow(user, nowMillis))));
+            List<InstanceScope> rest = users.getOrDefault(false, List.of());
+            if (rest.isEmpty()) all.remove();
+            else all.set(new WaitingWrite(each.write, rest));
+            add(view, each.write, users.getOrDefault(true, List.of()), nowMillis);
+        }
     }
 
     /** Returns the applications whose writes get a bake time, by environment. Deaths are reported anyway, and count here for the undo. */
@@ -205,7 +225,8 @@ public final class BakeRunner {
         return Stream.of(
                         reporting.stream().filter(hasBakeTime),
                         references.listExpected(nowMillis).stream().filter(hasBakeTime),
-                        traffic.listConnected().stream().filter(undoes),
+                        traffic.listConnected().stream()
+                                .filter(undoes.or(hasBakeTime.and(each -> traffic.isImported(each, nowMillis)))),
                         bakes.keySet().stream().filter(hasBakeTime))
                 .flatMap(each -> each)
                 .distinct()

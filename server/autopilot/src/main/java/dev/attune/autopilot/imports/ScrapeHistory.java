@@ -1,0 +1,85 @@
+package dev.attune.autopilot.imports;
+
+import dev.attune.autopilot.prometheus.RawSeries;
+import dev.attune.autopilot.signals.ImportedReport;
+import dev.attune.model.signal.Measurement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Turns the raw samples of one process into a report for each scrape, with the exact increases of its counters. Not thread-safe. */
+final class ScrapeHistory {
+    private final String instance;
+    private final ScrapedProcess process;
+    private final Map<Name, Double> totals = new HashMap<>();
+    private long lastMillis;
+
+    private record Name(String metric, SortedMap<String, String> labels) {
+        boolean isCounter() {
+            return metric.endsWith(WorkQueries.COUNT) || metric.endsWith(WorkQueries.SUM);
+        }
+    }
+
+    private record Value(Name name, double value) {}
+
+    ScrapeHistory(String instance, ScrapedProcess process) {
+        this.instance = instance;
+        this.process = process;
+    }
+
+    ScrapedProcess process() {
+        return process;
+    }
+
+    /** Returns the time of the newest scrape; 0 without one. */
+    long lastMillis() {
+        return lastMillis;
+    }
+
+    /** Returns the scrapes that are new, oldest first. The first call leaves out what came before a restart, which may be another pod's. */
+    List<ImportedReport> read(List<RawSeries> series) {
+        boolean isPast = lastMillis == 0;
+        List<ImportedReport> reports = new ArrayList<>();
+        groupByScrape(series).forEach((atMillis, values) -> {
+            boolean hasRestarted = values.stream().anyMatch(this::hasDecreased);
+            if (hasRestarted) totals.clear();
+            if (hasRestarted && isPast) reports.clear();
+            boolean isFirst = isPast && reports.isEmpty();
+            List<Measurement> measurements = new ArrayList<>();
+            for (Value each : values)
+                measurements.add(new Measurement(each.name.metric, each.name.labels, atMillis, measure(each, isFirst)));
+            reports.add(new ImportedReport(instance, atMillis, isFirst, measurements));
+            lastMillis = atMillis;
+        });
+        return reports;
+    }
+
+    private SortedMap<Long, List<Value>> groupByScrape(List<RawSeries> series) {
+        SortedMap<Long, List<Value>> scrapes = new TreeMap<>();
+        for (RawSeries each : series) {
+            SortedMap<String, String> labels = new TreeMap<>(each.labels());
+            labels.keySet().removeAll(process.labels().keySet());
+            labels.keySet().removeAll(List.of(WorkQueries.NAME, "cohort"));
+            Name name = new Name(each.labels().getOrDefault(WorkQueries.NAME, "unnamed"), labels);
+            for (RawSeries.Point point : each.points())
+                if (point.atMillis() > lastMillis)
+                    scrapes.computeIfAbsent(point.atMillis(), absent -> new ArrayList<>())
+                            .add(new Value(name, point.value()));
+        }
+        return scrapes;
+    }
+
+    private boolean hasDecreased(Value now) {
+        return now.name.metric.endsWith(WorkQueries.COUNT) && now.value < totals.getOrDefault(now.name, 0.0);
+    }
+
+    /** The first scrape only shows where the counters stand. A series that appears later has begun at zero, as that of the first failure does. */
+    private Measurement.Value measure(Value now, boolean isFirst) {
+        if (!now.name.isCounter()) return Measurement.Gauge.of(now.value);
+        Double before = totals.put(now.name, now.value);
+        return new Measurement.Increase(isFirst ? 0 : Math.max(0, now.value - (before == null ? 0 : before)));
+    }
+}

@@ -1,0 +1,94 @@
+package dev.attune.autopilot.imports;
+
+import dev.attune.autopilot.signals.InstanceNames;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A process as Prometheus knows it: the labels that all of its series share. */
+record ScrapedProcess(SortedMap<String, String> labels) {
+    static final String INSTANCE = "instance";
+    static final List<String> POD_LABELS = List.of("pod", "kubernetes_pod_name", "k8s_pod_name");
+
+    private static final List<String> NAME_LABELS = join(
+            POD_LABELS, List.of(INSTANCE, "exported_instance", "service_instance_id", "host_name", "hostname"));
+    private static final List<String> ENVIRONMENT_LABELS = List.of("namespace", "env", "environment");
+    // Unlike a job, these never name a group of applications.
+    private static final List<String> OWN_NAME_LABELS = List.of("application", "service_name");
+    private static final List<String> JOB_LABELS = join(List.of("job", "exported_job"), OWN_NAME_LABELS);
+
+    /** The labels that tell processes apart. */
+    static final List<String> LABELS = join(NAME_LABELS, join(JOB_LABELS, ENVIRONMENT_LABELS));
+
+    /** The labels that may name an application. Some differ within a process, as {@code service} does with gRPC. */
+    static final List<String> APPLICATION_LABELS =
+            join(JOB_LABELS, List.of("service", "app", "app_kubernetes_io_name", "container"));
+
+    private static List<String> join(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+
+    /** Returns the process that a series belongs to. */
+    static ScrapedProcess of(Map<String, String> seriesLabels) {
+        SortedMap<String, String> own = new TreeMap<>(seriesLabels);
+        own.keySet().retainAll(LABELS);
+        return new ScrapedProcess(own);
+    }
+
+    /** Returns the applications that the labels of a series may name, in lower case. A job may be {@code namespace/name}. */
+    static Set<String> listApplications(Map<String, String> seriesLabels) {
+        return read(seriesLabels, APPLICATION_LABELS)
+                .map(each -> each.substring(each.lastIndexOf('/') + 1))
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> read(Map<String, String> labels, List<String> keys) {
+        return keys.stream()
+                .map(each -> labels.getOrDefault(each, "").toLowerCase(Locale.ROOT))
+                .filter(each -> !each.isEmpty());
+    }
+
+    /** Returns the ids, pods and host names that its labels may hold, in lower case. */
+    Set<String> listNames() {
+        Set<String> names = new HashSet<>();
+        read(labels, NAME_LABELS).forEach(each -> names.addAll(InstanceNames.listForms(each)));
+        String host = readHost();
+        if (host.matches("[a-z].*")) names.addAll(List.of(host, host.replaceFirst("\\..*", "")));
+        return names;
+    }
+
+    /** Returns the host that Prometheus scrapes, without its port. Names are not resolved. */
+    String readHost() {
+        String host = read(labels, List.of(INSTANCE))
+                .findFirst()
+                .orElse("")
+                .replaceFirst("^\\[(.*)](:[0-9]+)?$|^([^:]*):[0-9]+$", "$1$3");
+        return host.equals("localhost") ? "127.0.0.1" : host;
+    }
+
+    boolean isIn(String environment) {
+        return read(labels, ENVIRONMENT_LABELS).anyMatch(environment::equalsIgnoreCase);
+    }
+
+    /** Returns whether it states its own name, and may share its address with other applications. */
+    boolean isNamedOutsidePod() {
+        return read(labels, OWN_NAME_LABELS).findAny().isPresent()
+                && read(labels, POD_LABELS).findAny().isEmpty();
+    }
+
+    /** Returns what stays the same if several jobs scrape the process. */
+    List<String> listOrigin() {
+        return read(labels, join(NAME_LABELS, OWN_NAME_LABELS)).distinct().toList();
+    }
+
+    /** Returns its name for messages. */
+    String describe() {
+        return read(labels, NAME_LABELS).findFirst().orElse("?").replaceAll("[^\\w.:\\[\\]/-]", "?");
+    }
+}

@@ -1,0 +1,151 @@
+package dev.attune.autopilot.imports;
+
+import static dev.attune.autopilot.imports.ScrapedFleet.BILLING;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.autopilot.signals.LeaderTraffic;
+import dev.attune.autopilot.signals.SignalStoreFixture;
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.health.bake.Bake;
+import dev.attune.health.bake.BakeVerdict;
+import dev.attune.health.bake.IncidentRule;
+import dev.attune.health.canary.Visibility;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.TrafficLog;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class PrometheusImportTest {
+    private static <T> T read(ScrapedFleet fleet, Function<TrafficLog, T> reader) {
+        return new LeaderTraffic(fleet.store).read(new InstanceScope("prod", "billing"), fleet.nowMillis(), reader);
+    }
+
+    @Test
+    void prometheus_isAskedOnlyWhileSomebodyNeedsIt() throws IOException {
+        try (ScrapedFleet fleet = new ScrapedFleet(15, 0)) {
+            assertThat(fleet.queries).hasValue(0);
+            fleet.prepare();
+            assertThat(fleet.store.readCoverage(BILLING, fleet.nowMillis()).matched())
+                    .hasSize(3);
+            assertThat(read(fleet, Visibility::of)).isEqualTo(Visibility.CANARY);
+            fleet.pass(3_600);
+            assertThat(fleet.queries).hasValueBetween(2, 10);
+            assertThat(read(fleet, TrafficLog::isReporting)).isFalse();
+
+            fleet.pods.forEach(each -> each.fails = true);
+            fleet.pass(60);
+            fleet.prepare();
+            assertThat(read(fleet, IncidentRule::find)).isPresent();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "15,http_server_requests_seconds,false,NO_HARM_SEEN",
+        "15,http_server_requests_seconds,true,WORSE",
+        "15,spring_kafka_listener_seconds,true,WORSE",
+        "30,spring_kafka_listener_seconds,false,NO_HARM_SEEN",
+        "30,http_server_requests_seconds,true,WORSE",
+        "60,http_server_requests_seconds,false,NO_HARM_SEEN",
+        "60,http_server_requests_seconds,true,WORSE"
+    })
+    void bakeTime_comparesWithTheReplayedPast(int scrapeSeconds, String timer, boolean fails, BakeVerdict.Result result)
+            throws IOException {
+        try (ScrapedFleet fleet = new ScrapedFleet(scrapeSeconds, 0)) {
+            for (ScrapedFleet.Pod each : fleet.pods) {
+                each.timer = timer;
+                each.restart();
+            }
+            fleet.pass(3_900);
+            fleet.prepare();
+            Bake bake = read(fleet, log -> {
+                Bake begun = new Bake(log, log.step(), null);
+                begun.takeEffect(log, 1, log.step(), Bake.DEFAULT_STEPS, false);
+                return begun;
+            });
+            fleet.pods.forEach(each -> each.fails = fails);
+            Map<Long, BakeVerdict> verdicts = bake.takeVerdicts();
+            for (int i = 0; i < 32 && bake.finding().isEmpty(); i++) {
+                fleet.prepare();
+                fleet.pass(10);
+                verdicts.putAll(read(fleet, log -> {
+                    bake.check(log, Bake.Deaths.NONE, Bake.Reaction.PROTECT);
+                    return bake.takeVerdicts();
+                }));
+            }
+            assertThat(verdicts.values()).singleElement().matches(each -> each.result() == result);
+            assertThat(bake.chooseUndo().write().isPresent()).isEqualTo(fails);
+        }
+    }
+
+    @Test
+    void reusedAddress_bringsNoEarlierHistory() throws IOException {
+        try (ScrapedFleet fleet = new ScrapedFleet(15, 0)) {
+            ScrapedFleet.Pod pod = fleet.pods.get(0);
+            pod.fails = true;
+            fleet.pass(60);
+            pod.restart();
+            pod.fails = false;
+            fleet.pass(50);
+            fleet.prepare();
+            Period recent = read(fleet, log -> Period.sum(log.readRecent()));
+            assertThat(recent.instances().get(pod.id).errors()).isZero();
+            assertThat(recent.instances().get(pod.id).done()).isPositive();
+        }
+    }
+
+    @Test
+    void outage_isOneProblem_andAGap() throws IOException {
+        try (ScrapedFleet fleet = new ScrapedFleet(15, 0)) {
+            long begun = fleet.nowMillis();
+            fleet.isDown = true;
+            fleet.prepare();
+            fleet.pass(20);
+            assertThat(fleet.store.readCoverage(BILLING, fleet.nowMillis()).outage())
+                    .contains("503");
+            assertThat(fleet.imports.find(fleet.nowMillis())).hasSize(1);
+
+            fleet.isDown = false;
+            fleet.pass(6);
+            assertThat(fleet.imports.find(fleet.nowMillis())).isEmpty();
+            assertThat(fleet.imports.findGap(BILLING, begun, fleet.nowMillis())).isPresent();
+            assertThat(fleet.imports.findGap(BILLING, fleet.nowMillis(), fleet.nowMillis()))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void slowPrometheus_isNotWaitedFor_butReadLater() throws IOException {
+        try (ScrapedFleet fleet = new ScrapedFleet(15, 0)) {
+            fleet.delay = new CompletableFuture<>();
+            fleet.store.prepare(List.of(BILLING), fleet.nowMillis());
+            assertThat(fleet.imports.follow(BILLING, fleet.nowMillis())).isFalse();
+            assertThat(fleet.store.readCoverage(BILLING, fleet.nowMillis()).outage())
+                    .isEqualTo("Prometheus has not responded in time");
+
+            fleet.delay.complete(null);
+            fleet.prepare();
+            assertThat(read(fleet, Visibility::of)).isEqualTo(Visibility.CANARY);
+        }
+    }
+
+    @Test
+    void applicationThatSends_isNotAlsoImported() throws IOException {
+        try (ScrapedFleet fleet = new ScrapedFleet(15, 0)) {
+            fleet.prepare();
+            SignalStoreFixture.report(fleet.store, BILLING, fleet.pods.get(0).id, Map.of(), fleet.nowMillis());
+            int asked = fleet.queries.get();
+            fleet.prepare();
+            fleet.pass(20);
+            assertThat(fleet.queries).hasValue(asked);
+            Period recent = read(fleet, log -> Period.sum(log.readRecent()));
+            assertThat(recent.total().all()).isZero();
+        }
+    }
+}

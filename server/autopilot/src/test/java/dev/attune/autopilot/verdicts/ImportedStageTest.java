@@ -1,0 +1,136 @@
+package dev.attune.autopilot.verdicts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.autopilot.imports.ScrapedFleet;
+import dev.attune.health.canary.CanaryJudge;
+import dev.attune.model.config.Coordinate;
+import dev.attune.rollout.plan.FileMove;
+import dev.attune.rollout.plan.RolloutPlan;
+import dev.attune.rollout.plan.Stage;
+import dev.attune.rollout.plan.Strategy;
+import dev.attune.rollout.record.CohortOrder;
+import dev.attune.rollout.record.InstanceProgress;
+import dev.attune.rollout.record.InstanceRef;
+import dev.attune.rollout.record.InstanceState;
+import dev.attune.rollout.record.Phase;
+import dev.attune.rollout.record.Rollout;
+import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.Target;
+import dev.attune.rollout.record.VerdictCause;
+import dev.attune.rollout.record.VerdictRecord;
+import dev.attune.rollout.record.VerdictRecord.Judgement;
+import dev.attune.signals.series.Steps;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The first test of a protected write, judged only from Prometheus. */
+final class ImportedStageTest {
+    private static final int RUNS = Integer.getInteger("attune.runs", 1);
+
+    /** Changes the fleet in each second of the stage. */
+    private interface Script {
+        void run(ScrapedFleet fleet, ScrapedFleet.Pod canary, int second);
+    }
+
+    private record Outcome(VerdictRecord verdict, int seconds) {}
+
+    private static Outcome write(int scrapeSeconds, long seed, Script script) throws IOException {
+        try (ScrapedFleet fleet = new ScrapedFleet(scrapeSeconds, seed)) {
+            fleet.prepare();
+            ToLongFunction<ScrapedFleet.Pod> place =
+                    each -> CohortOrder.of("prod", seed + 1, new InstanceRef("billing", each.id));
+            ScrapedFleet.Pod canary =
+                    fleet.pods.stream().min(Comparator.comparingLong(place)).orElseThrow();
+            TreeMap<InstanceRef, Target> targets = new TreeMap<>();
+            for (ScrapedFleet.Pod each : fleet.pods) {
+                InstanceState state = each == canary ? InstanceState.APPLIED : InstanceState.OFFERED;
+                targets.put(new InstanceRef("billing", each.id), new Target(new InstanceProgress(state, "", 2, 0), 1));
+            }
+            Strategy stage =
+                    new Strategy.Progressive(List.of(Stage.count(1, 90_000, true)), Strategy.Tolerance.NONE, 1, 1, 1);
+            FileMove move = new FileMove(new Coordinate("prod", "billing", "default", "a.yaml"), 1, 2);
+            RolloutPlan plan = new RolloutPlan(List.of(move), stage, "ana", "", "", 20_000);
+            RolloutRecord record = RolloutRecord.created(seed + 1, plan, Phase.PENDING, fleet.nowMillis())
+                    .movedToStage(0, place.applyAsLong(canary), "", fleet.nowMillis());
+            StageWatch watch =
+                    new StageWatch(fleet.store, CanaryJudge.GUARDS, new RolloutTimes(Steps.DEFAULT), () -> true);
+            watch.protect();
+            for (int second = 0; second < 400; second++) {
+                script.run(fleet, canary, second);
+                VerdictRecord verdict = watch.check(new Rollout(record, 1, targets), fleet.nowMillis())
+                        .map(StageWatch.Finding::verdict)
+                        .orElse(null);
+                if (verdict != null && verdict.judgement() != Judgement.UNDECIDED) {
+                    if (Boolean.getBoolean("attune.reasons"))
+                        System.out.println(scrapeSeconds + " s: " + second + " s, " + verdict);
+                    return new Outcome(verdict, second);
+                }
+                fleet.pass(1);
+            }
+            throw new AssertionError("no verdict");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15,60", "30,90", "60,150"})
+    void failingCanary_failsItsTest(int scrapeSeconds, int secondsMax) throws IOException {
+        for (int seed = 0; seed < RUNS; seed++) {
+            Outcome outcome = write(scrapeSeconds, seed, (fleet, canary, second) -> canary.fails = true);
+            assertThat(outcome.verdict.judgement()).as("%s", outcome).isEqualTo(Judgement.FAILED);
+            assertThat(outcome.seconds).isLessThanOrEqualTo(secondsMax);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {15, 30, 60})
+    void slowOrHangingCanary_failsItsTest(int scrapeSeconds) throws IOException {
+        for (int seed = 0; seed < RUNS; seed++)
+            for (Script harm : List.<Script>of(
+                    (fleet, canary, second) -> canary.seconds = 2, (fleet, canary, second) -> canary.hangs = true)) {
+                Outcome outcome = write(scrapeSeconds, seed, harm);
+                assertThat(outcome.verdict.judgement()).as("%s", outcome).isEqualTo(Judgement.FAILED);
+            }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15,100", "30,130", "60,190"})
+    void goodWrite_isReleased(int scrapeSeconds, int secondsMax) throws IOException {
+        for (int seed = 0; seed < RUNS; seed++) {
+            Outcome outcome = write(scrapeSeconds, seed, (fleet, canary, second) -> {});
+            assertThat(outcome.verdict.judgement()).as("%s", outcome).isEqualTo(Judgement.PASSED);
+            assertThat(outcome.seconds).isLessThanOrEqualTo(secondsMax);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {15, 60})
+    void prometheusThatGoesAway_leavesTheWriteUnjudged(int scrapeSeconds) throws IOException {
+        for (int seed = 0; seed < RUNS; seed++) {
+            Outcome outcome = write(scrapeSeconds, seed, (fleet, canary, second) -> fleet.isDown = second >= 30);
+            assertThat(outcome.verdict.judgement()).as("%s", outcome).isEqualTo(Judgement.PASSED);
+            assertThat(outcome.verdict.cause()).isEqualTo(VerdictCause.UNJUDGED);
+            assertThat(outcome.verdict.reason()).contains("Prometheus refused the query with status 503");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15,false", "15,true", "60,false", "60,true"})
+    void prometheusThatReturns_judgesTheRest(int scrapeSeconds, boolean fails) throws IOException {
+        for (int seed = 0; seed < RUNS; seed++) {
+            Outcome outcome = write(scrapeSeconds, seed, (fleet, canary, second) -> {
+                fleet.isDown = second >= 10 && second < 100;
+                canary.fails = fails && second >= 10;
+            });
+            assertThat(outcome.verdict.judgement())
+                    .as("%s", outcome)
+                    .isEqualTo(fails ? Judgement.FAILED : Judgement.PASSED);
+        }
+    }
+}

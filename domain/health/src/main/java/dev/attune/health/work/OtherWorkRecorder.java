@@ -1,6 +1,7 @@
 package dev.attune.health.work;
 
 import dev.attune.model.signal.Measurement;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,7 +57,7 @@ final class OtherWorkRecorder {
                 for (String suffix : List.of("", WorkTimer.COUNT, WorkTimer.SUM))
                     index.put(name + suffix, new Metric(timer, name));
         });
-        return Map.copyOf(index);
+        return Collections.unmodifiableMap(index);
     }
 
     /** Sets the application's own timer; null for none. */

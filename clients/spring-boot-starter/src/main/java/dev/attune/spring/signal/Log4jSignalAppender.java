@@ -1,7 +1,6 @@
 package dev.attune.spring.signal;
 
 import dev.attune.client.signal.Signals;
-import java.beans.PropertyChangeListener;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.Level;
 import org.apache.logging.log4j.core.LogEvent;
@@ -16,8 +15,7 @@ public final class Log4jSignalAppender extends AbstractAppender implements AutoC
     private final Signals signals;
     private final Level least;
     private final Runnable endAnnouncement;
-    // A configuration that is loaded again has none of the earlier appenders.
-    private final PropertyChangeListener reattach = event -> attach();
+    private final Runnable endChecks;
 
     private Log4jSignalAppender(LoggerContext logging, Signals signals, Level least) {
         super("attune-signals", null, null, true, Property.EMPTY_ARRAY);
@@ -25,6 +23,8 @@ public final class Log4jSignalAppender extends AbstractAppender implements AutoC
         this.signals = signals;
         this.least = least;
         this.endAnnouncement = LogReport.announce(signals);
+        // A configuration that is loaded again has none of the earlier appenders, so each report checks for that.
+        this.endChecks = signals.source(report -> attach());
     }
 
     /**
@@ -36,11 +36,11 @@ public final class Log4jSignalAppender extends AbstractAppender implements AutoC
         Log4jSignalAppender appender = new Log4jSignalAppender(logging, signals, least);
         appender.start();
         appender.attach();
-        logging.addPropertyChangeListener(appender.reattach);
         return appender;
     }
 
     private synchronized void attach() {
+        if (!isStarted()) return;
         listLoggers()
                 .filter(each -> !each.getAppenders().containsKey(getName()))
                 .forEach(each -> each.addAppender(this, least, null));
@@ -66,7 +66,7 @@ public final class Log4jSignalAppender extends AbstractAppender implements AutoC
 
     @Override
     public void close() {
-        logging.removePropertyChangeListener(reattach);
+        endChecks.run();
         listLoggers().forEach(each -> each.removeAppender(getName()));
         endAnnouncement.run();
         stop();

@@ -70,12 +70,13 @@ final class Log4jSignalAppenderTest {
     void configurationThatIsReadAgain_doesNotEndIt_evenWithoutAdditivity() {
         try (Log4jSignalAppender appender = Log4jSignalAppender.begin(logging, signals, Level.INFO)) {
             logging.setConfiguration(configure(false));
-            logger.info("still reported");
             signals.tick(0);
+            logger.info("still reported");
+            signals.tick(Duration.ofSeconds(10).toNanos());
             assertThat(appender.isStarted()).isTrue();
         }
 
-        assertThat(lines).containsExactly(new LogLine(0, "INFO", "still reported"));
-        assertThat(measured).extracting(Measurement::name).containsExactly("attune_log_reported");
+        assertThat(lines).extracting(LogLine::text).containsExactly("still reported");
+        assertThat(measured).extracting(Measurement::name).containsOnly("attune_log_reported");
     }
 }

@@ -37,11 +37,18 @@ public final class PollingInstances {
         vertx.setPeriodic(Math.max(1, expiry.toMillis() / 4), tick -> removeExpired());
     }
 
-    /** Records a poll, and returns the instance. */
+    /** Records a poll of a client that cannot be a canary, and returns the instance. */
     public ListedInstance recordPoll(Principal caller, InstanceSpec spec) {
+        return recordPoll(caller, spec, "");
+    }
+
+    /** Records a poll whose connection comes from {@code peer}, and returns the instance. */
+    public ListedInstance recordPoll(Principal caller, InstanceSpec spec, String peer) {
         Polling polling = all.compute(
                 spec,
-                (same, known) -> new Polling(known == null ? create(caller, spec) : known.listed, System.nanoTime()));
+                (same, known) -> new Polling(
+                        known == null ? new ListedInstance(registry.from(peer), memory, caller, spec) : known.listed,
+                        System.nanoTime()));
         if (!polling.listed.isListed()) all.remove(spec, polling);
         return polling.listed;
     }
@@ -51,8 +58,8 @@ public final class PollingInstances {
      *
      * @param inPolls the client as its polls describe it
      */
-    public ListedInstance recordRead(Principal caller, InstanceSpec spec, InstanceSpec inPolls) {
-        ListedInstance listed = recordPoll(caller, spec);
+    public ListedInstance recordRead(Principal caller, InstanceSpec spec, InstanceSpec inPolls, String peer) {
+        ListedInstance listed = recordPoll(caller, spec, peer);
         if (listed.isListed() && readers.put(inPolls, spec) == null && !spec.equals(inPolls)) {
             // A poll that came before the first read was listed without the labels.
             Polling unlabeled = all.remove(inPolls);

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param offered the newest release that was sent to it, by file
  * @param follower whether it only receives updates, and reports no status
  * @param listens whether it is a follower that is waiting for updates, so that it gets each release at once
+ * @param peer the address that its connection comes from; empty if that is unknown
  */
 public record InstanceRecord(
         Spec spec,
@@ -41,7 +42,8 @@ public record InstanceRecord(
         boolean votes,
         Map<String, Long> offered,
         boolean follower,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean listens) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean listens,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String peer) {
     private static final String FOLDER = "instance/";
 
     /** An {@link InstanceSpec} as it is stored. */
@@ -90,6 +92,7 @@ public record InstanceRecord(
         readKeys = List.copyOf(readKeys);
         // A member of an earlier version does not write it.
         offered = Optional.ofNullable(offered).map(InstanceRecord::sort).orElse(Map.of());
+        peer = Optional.ofNullable(peer).orElse("");
     }
 
     /** Creates the record of an instance that is no listening follower. */
@@ -103,7 +106,7 @@ public record InstanceRecord(
             boolean votes,
             Map<String, Long> offered,
             boolean follower) {
-        this(spec, node, connectedMillis, files, states, readKeys, votes, offered, follower, false);
+        this(spec, node, connectedMillis, files, states, readKeys, votes, offered, follower, false, "");
     }
 
     /** Does not copy a sorted map, so that the instances of a fleet can share one. The caller must not change it afterwards. */
@@ -127,11 +130,22 @@ public record InstanceRecord(
     public InstanceRecord withStatus(
             Map<String, Long> nextOffered, Map<String, State> nextStates, List<String> nextReadKeys) {
         return new InstanceRecord(
-                spec, node, connectedMillis, files, nextStates, nextReadKeys, votes, nextOffered, follower, listens);
+                spec,
+                node,
+                connectedMillis,
+                files,
+                nextStates,
+                nextReadKeys,
+                votes,
+                nextOffered,
+                follower,
+                listens,
+                peer);
     }
 
     public InstanceRecord withListening(boolean next) {
-        return new InstanceRecord(spec, node, connectedMillis, files, states, readKeys, votes, offered, follower, next);
+        return new InstanceRecord(
+                spec, node, connectedMillis, files, states, readKeys, votes, offered, follower, next, peer);
     }
 
     /** Returns this instance without its read keys, which are the largest part of a record. */
@@ -151,7 +165,8 @@ public record InstanceRecord(
                 votes,
                 of(offered, file),
                 follower,
-                listens);
+                listens,
+                peer);
     }
 
     private static <T> Map<String, T> of(Map<String, T> all, Predicate<String> file) {

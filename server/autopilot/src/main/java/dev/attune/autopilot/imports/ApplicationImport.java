@@ -70,9 +70,8 @@ final class ApplicationImport {
     CompletableFuture<MetricCoverage> read(boolean replays, long nowMillis) {
         WorkQueries queries = new WorkQueries(signals.listOwnTimers(scope));
         List<InstanceNames> instances = signals.listNames(scope);
-        boolean isCurrent = !replays
-                && instances.equals(matchedInstances)
-                && nowMillis < matchedMillis + steps.times(MATCH_STEPS);
+        boolean isCurrent =
+                !replays && instances.equals(matchedInstances) && nowMillis < matchedMillis + steps.times(MATCH_STEPS);
         CompletableFuture<Void> matching = isCurrent
                 ? CompletableFuture.completedFuture(null)
                 : select(queries.findProcesses(scope.application(), instances), nowMillis)
@@ -90,14 +89,16 @@ final class ApplicationImport {
         Map<ScrapedProcess, Double> timers = new HashMap<>();
         for (RawSeries each : found) {
             ScrapedProcess process = ScrapedProcess.of(each.labels());
-            processes.computeIfAbsent(process, absent -> new HashSet<>())
+            processes
+                    .computeIfAbsent(process, absent -> new HashSet<>())
                     .addAll(ScrapedProcess.listApplications(each.labels()));
             each.points().forEach(point -> timers.merge(process, point.value(), Double::sum));
         }
         matches = new TargetMatcher(listRivals()).match(scope, processes);
         // A process that hangs fails its scrapes, and must stay matched.
         Set<String> connected = instances.stream().map(InstanceNames::id).collect(Collectors.toSet());
-        histories.entrySet()
+        histories
+                .entrySet()
                 .removeIf(each -> !connected.contains(each.getKey())
                         || (!each.getValue().process().equals(matches.matched().get(each.getKey()))
                                 && (matches.matched().containsKey(each.getKey())

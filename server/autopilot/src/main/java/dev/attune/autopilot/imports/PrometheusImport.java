@@ -191,8 +191,7 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
                 .whenComplete((coverage, failure) -> finish(session, coverage, failure));
     }
 
-    private synchronized void finish(
-            Session session, @Nullable MetricCoverage coverage, @Nullable Throwable failure) {
+    private synchronized void finish(Session session, @Nullable MetricCoverage coverage, @Nullable Throwable failure) {
         long now = clock.millis();
         String server =
                 prometheus.findServer(session.scope.environment()).orElseThrow().toString();

@@ -16,8 +16,8 @@ record ScrapedProcess(SortedMap<String, String> labels) {
     static final String INSTANCE = "instance";
     static final List<String> POD_LABELS = List.of("pod", "kubernetes_pod_name", "k8s_pod_name");
 
-    private static final List<String> NAME_LABELS = join(
-            POD_LABELS, List.of(INSTANCE, "exported_instance", "service_instance_id", "host_name", "hostname"));
+    private static final List<String> NAME_LABELS =
+            join(POD_LABELS, List.of(INSTANCE, "exported_instance", "service_instance_id", "host_name", "hostname"));
     private static final List<String> ENVIRONMENT_LABELS = List.of("namespace", "env", "environment");
     // Unlike a job, these never name a group of applications.
     private static final List<String> OWN_NAME_LABELS = List.of("application", "service_name");
@@ -69,7 +69,7 @@ record ScrapedProcess(SortedMap<String, String> labels) {
                 .findFirst()
                 .orElse("")
                 .replaceFirst("^\\[(.*)](:[0-9]+)?$|^([^:]*):[0-9]+$", "$1$3");
-        return host.equals("localhost") ? "127.0.0.1" : host;
+        return host.equals("localhost") ? "127.0.0.1" : InstanceNames.normalize(host);
     }
 
     boolean isIn(String environment) {

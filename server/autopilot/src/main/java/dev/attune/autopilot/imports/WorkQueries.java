@@ -60,8 +60,10 @@ record WorkQueries(List<String> ownTimers) {
                 .flatMap(each -> each);
         StringBuilder query = new StringBuilder("{" + NAME + "=~\"" + matchAny(names) + "\"");
         for (String label : ScrapedProcess.LABELS) {
-            String values = matchAny(processes.stream().map(each -> each.labels().getOrDefault(label, "")));
-            if (!values.isEmpty()) query.append(',').append(label).append("=~\"").append(values).append('"');
+            String values =
+                    matchAny(processes.stream().map(each -> each.labels().getOrDefault(label, "")));
+            if (!values.isEmpty())
+                query.append(',').append(label).append("=~\"").append(values).append('"');
         }
         return query + "}[" + (windowMillis / 1_000 + 1) + "s]";
     }

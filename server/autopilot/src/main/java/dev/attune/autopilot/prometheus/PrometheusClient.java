@@ -46,7 +46,8 @@ public final class PrometheusClient {
     private final Map<PrometheusServer, CachedRules> rules = new HashMap<>();
     private final MemoryPool receiving = new MemoryPool("PromQL responses", () -> RECEIVING_BYTES_MAX);
     private final MemoryPool selecting = new MemoryPool(
-            "Prometheus series", () -> Math.min(SERIES_BYTES_MAX, Runtime.getRuntime().maxMemory() / 32));
+            "Prometheus series",
+            () -> Math.min(SERIES_BYTES_MAX, Runtime.getRuntime().maxMemory() / 32));
     private volatile Map<String, PrometheusServer> servers = Map.of();
     // Created on first use, because it loads all of TLS.
     private @Nullable HttpClient http;
@@ -81,7 +82,9 @@ public final class PrometheusClient {
                         "instances",
                         PromQlTemplate.matchAny(instances)));
         Reservation held = receiving.reservation();
-        return http().sendAsync(createQuery(server, text, query.atMillis()), head -> new BoundedText(RESPONSE_BYTES_MAX, TIMEOUT, held::tryResize))
+        return http().sendAsync(
+                        createQuery(server, text, query.atMillis()),
+                        head -> new BoundedText(RESPONSE_BYTES_MAX, TIMEOUT, held::tryResize))
                 .thenApply(response -> PrometheusResponse.parse(response.statusCode(), response.body()))
                 .whenComplete((response, failure) -> held.close())
                 .exceptionally(failure -> describe(server, Problems.unwrap(failure)));
@@ -90,7 +93,9 @@ public final class PrometheusClient {
     /** @param atMillis 0 for the server's present */
     private static HttpRequest createQuery(PrometheusServer server, String text, long atMillis) {
         String form = "query=" + URLEncoder.encode(text, StandardCharsets.UTF_8) + "&timeout=" + TIMEOUT.toSeconds()
-                + (atMillis == 0 ? "" : "&time=" + BigDecimal.valueOf(atMillis, 3).toPlainString());
+                + (atMillis == 0
+                        ? ""
+                        : "&time=" + BigDecimal.valueOf(atMillis, 3).toPlainString());
         HttpRequest.Builder request = HttpRequest.newBuilder(server.queryAddress())
                 .timeout(TIMEOUT)
                 .header("Content-Type", "application/x-www-form-urlencoded")
@@ -134,7 +139,8 @@ public final class PrometheusClient {
         String message = String.valueOf(cause.getMessage());
         return message.contains(BoundedText.TOO_LARGE) || message.contains(BoundedText.NO_MEMORY)
                 ? new AttuneException(ErrorCode.TOO_LARGE, "the result of Prometheus is too large")
-                : new AttuneException(ErrorCode.UNAVAILABLE, describe(server, cause).reading().missing());
+                : new AttuneException(
+                        ErrorCode.UNAVAILABLE, describe(server, cause).reading().missing());
     }
 
     private record CachedRules(long requestedNanos, CompletableFuture<AlertRules> result) {}

@@ -1,5 +1,6 @@
 package dev.attune.autopilot.signals;
 
+import com.google.common.net.InetAddresses;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +15,12 @@ import java.util.Set;
  */
 public record InstanceNames(
         SignalScope scope, String id, Set<String> names, Set<String> addresses, Set<String> connections) {
+    /** Returns a name in lower case, and an IP address in its shortest form. */
+    public static String normalize(String name) {
+        boolean isIpv6 = name.indexOf(':') >= 0 && name.indexOf('%') < 0 && InetAddresses.isInetAddress(name);
+        return isIpv6 ? InetAddresses.toAddrString(InetAddresses.forString(name)) : name.toLowerCase(Locale.ROOT);
+    }
+
     /** Returns the forms in which the name of a sender may be that of an instance: as it is, and as the pod in {@code namespace.pod.container}. */
     public static Set<String> listForms(String sender) {
         String name = sender.toLowerCase(Locale.ROOT);

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -56,13 +55,14 @@ final class Roster {
             return connections.stream()
                     .map(field)
                     .filter(each -> !each.isEmpty())
-                    .map(each -> each.toLowerCase(Locale.ROOT));
+                    .map(InstanceNames::normalize);
         }
 
         Stream<String> streamNames() {
             // Further processes on a host have ids such as HOST:2.
             return Stream.concat(
-                    stream(each -> SLOT.matcher(each.id()).replaceFirst("")), connections.stream().flatMap(each -> readValues(each.labels(), NAME_LABELS)));
+                    stream(each -> SLOT.matcher(each.id()).replaceFirst("")),
+                    connections.stream().flatMap(each -> readValues(each.labels(), NAME_LABELS)));
         }
 
         Joined plus(Joined other) {
@@ -217,7 +217,7 @@ final class Roster {
 
     private static Stream<String> readValues(Map<String, String> labels, List<String> keys) {
         return keys.stream()
-                .map(each -> labels.getOrDefault(each, "").toLowerCase(Locale.ROOT))
+                .map(each -> InstanceNames.normalize(labels.getOrDefault(each, "")))
                 .filter(each -> !each.isEmpty());
     }
 

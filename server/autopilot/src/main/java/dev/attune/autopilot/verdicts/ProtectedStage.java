@@ -66,7 +66,8 @@ final class ProtectedStage {
         Steps steps = traffic.steps();
         // The time that a canary takes to restart does not count, and neither does that of an earlier test.
         boolean beganLate = record.plan().restarts().isRequested() || record.isSecondTest() || !idleSteps.isEmpty();
-        startMillis = Math.min(startMillis, beganLate ? changedMillis : record.times().createdMillis());
+        startMillis =
+                Math.min(startMillis, beganLate ? changedMillis : record.times().createdMillis());
         // A canary that replaces a stopped one late still gets a whole stage.
         boolean overdue = nowMillis
                 >= Math.max(
@@ -156,7 +157,10 @@ final class ProtectedStage {
                         ? worst.application() + " did not get well without the value"
                         : "its second test left a doubt on " + canary;
                 if (!decision.reason().isEmpty()) why += ": " + decision.reason();
-                yield verdict(record, Judgement.UNDECIDED, VerdictCause.UNTESTED.encode(StageAdvice.addRepetition(why, record)));
+                yield verdict(
+                        record,
+                        Judgement.UNDECIDED,
+                        VerdictCause.UNTESTED.encode(StageAdvice.addRepetition(why, record)));
             }
             case DOUBT ->
                 verdict(record, Judgement.FAILED, VerdictCause.DOUBT.encode("on " + canary + ": " + decision.reason()));

@@ -1,6 +1,5 @@
 package dev.attune.autopilot.verdicts;
 
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.api.rollouts.StageAssessment;
@@ -50,6 +49,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Monitors the stages of one guarded rollout. Not thread-safe. */
 final class StageWatch {
@@ -134,7 +134,8 @@ final class StageWatch {
         // The baseline also changes within a stage, when instances are replaced.
         for (SignalScope scope : compared.keySet())
             signals.compare(scope, sides.byScope().getOrDefault(scope, new TreeMap<>()));
-        if (hasHttpGuard()) sides.byScope().keySet().forEach(each -> signals.imports().follow(each, nowMillis));
+        if (hasHttpGuard())
+            sides.byScope().keySet().forEach(each -> signals.imports().follow(each, nowMillis));
         if (!sides.settled()) return Optional.empty();
         if (changedAtMillis < 0) {
             calmMillis = compared.keySet().stream()

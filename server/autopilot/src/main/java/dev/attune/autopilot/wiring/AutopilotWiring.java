@@ -130,7 +130,9 @@ final class AutopilotWiring implements Autopilot {
     @Override
     public ProblemSource metricProblems() {
         ProblemSource dropped = new DroppedMetrics(signals.signals());
-        return now -> Stream.of(dropped, imports).flatMap(each -> each.find(now).stream()).toList();
+        return now -> Stream.of(dropped, imports)
+                .flatMap(each -> each.find(now).stream())
+                .toList();
     }
 
     @Override

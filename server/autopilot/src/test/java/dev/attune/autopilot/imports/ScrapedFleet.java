@@ -82,13 +82,20 @@ public final class ScrapedFleet implements AutoCloseable {
 
         private Map<String, String> label(String suffix) {
             return Map.of(
-                    "__name__", timer + suffix,
-                    "job", "billing",
-                    "instance", address + ":8080",
-                    "uri", "/bills",
-                    "name", "bills",
-                    "status", fails ? "500" : "200",
-                    "result", fails ? "failure" : "success");
+                    "__name__",
+                    timer + suffix,
+                    "job",
+                    "billing",
+                    "instance",
+                    address + ":8080",
+                    "uri",
+                    "/bills",
+                    "name",
+                    "bills",
+                    "status",
+                    fails ? "500" : "200",
+                    "result",
+                    fails ? "failure" : "success");
         }
     }
 
@@ -158,7 +165,9 @@ public final class ScrapedFleet implements AutoCloseable {
     }
 
     private synchronized ObjectNode evaluate(String form) {
-        long at = new BigDecimal(form.replaceFirst(".*&time=", "")).movePointRight(3).longValue();
+        long at = new BigDecimal(form.replaceFirst(".*&time=", ""))
+                .movePointRight(3)
+                .longValue();
         ObjectNode response = Json.object().put("status", "success");
         ArrayNode result = response.putObject("data").putArray("result");
         for (Pod pod : pods) {

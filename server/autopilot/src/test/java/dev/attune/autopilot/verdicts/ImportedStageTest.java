@@ -67,11 +67,7 @@ final class ImportedStageTest {
                 VerdictRecord verdict = watch.check(new Rollout(record, 1, targets), fleet.nowMillis())
                         .map(StageWatch.Finding::verdict)
                         .orElse(null);
-                if (verdict != null && verdict.judgement() != Judgement.UNDECIDED) {
-                    if (Boolean.getBoolean("attune.reasons"))
-                        System.out.println(scrapeSeconds + " s: " + second + " s, " + verdict);
-                    return new Outcome(verdict, second);
-                }
+                if (verdict != null && verdict.judgement() != Judgement.UNDECIDED) return new Outcome(verdict, second);
                 fleet.pass(1);
             }
             throw new AssertionError("no verdict");

@@ -120,7 +120,8 @@ final class ApolloConfigRoutes implements Routes {
                     .recordRead(
                             client.caller(),
                             client.as(application),
-                            client.withoutLabel().as(application))
+                            client.withoutLabel().as(application),
+                            request.address())
                     .recordDelivery(update.files().get(0).file(), update));
             return served;
         });
@@ -175,7 +176,8 @@ final class ApolloConfigRoutes implements Routes {
         Map<String, Long> known = known(parameter(request, "notifications"));
         Set<String> files = new TreeSet<>();
         for (String each : known.keySet()) files.add(Namespaces.fileOf(each));
-        ListedInstance listed = instances.recordPoll(client.caller(), instances.addOmittedLabels(client.instance()));
+        ListedInstance listed =
+                instances.recordPoll(client.caller(), instances.addOmittedLabels(client.instance()), request.address());
         listed.addFiles(files);
         CompletableFuture<Map<String, Long>> poll = NotificationPoll.start(polls, client, known);
         instances.recordLongPoll(listed, poll);

@@ -71,7 +71,8 @@ final class ConnectedClient implements GrpcMethod.Inbound {
         this.listening = listening;
         this.places = places;
         this.streams = streams;
-        this.instances = instances;
+        this.instances =
+                instances.from(String.valueOf(call.connection().remoteAddress().hostAddress()));
         this.clients = clients;
         this.held = streams.memory().subscriptions().reservation();
     }

@@ -44,11 +44,12 @@ final class LongPolls {
     /**
      * Completes with the configurations that differ, or with an empty list on timeout.
      *
+     * @param peer the address that the request comes from
      * @param has the MD5 of the client's content, by configuration
      * @param hold how long to wait for a change; zero to report only the current state
      */
     CompletableFuture<List<ConfigKey>> ask(
-            Principal caller, NacosCaller client, Map<ConfigKey, String> has, Duration hold) {
+            Principal caller, NacosCaller client, String peer, Map<ConfigKey, String> has, Duration hold) {
         if (has.isEmpty()) return CompletableFuture.completedFuture(List.of());
         Poll poll = new Poll(!hold.isZero(), has.size());
         List<Runnable> open = new ArrayList<>();
@@ -57,7 +58,7 @@ final class LongPolls {
         try {
             has.forEach((key, md5) -> {
                 Coordinate file = places.file(key);
-                ListedInstance listed = clients.recordPoll(caller, client.instance(file));
+                ListedInstance listed = clients.recordPoll(caller, client.instance(file), peer);
                 polling.add(listed);
                 PolledConfig one = new PolledConfig(poll, key, md5, file.file(), listed);
                 try {

@@ -173,7 +173,7 @@ final class NacosConfigRoutes {
                         request,
                         call.caller(),
                         streams,
-                        polls.ask(call.caller(), call.client(), known, hold),
+                        polls.ask(call.caller(), call.client(), request.address(), known, hold),
                         List.of())
                 .thenApply(changed -> text(200, ListeningForm.write(changed)));
     }

@@ -470,7 +470,7 @@ final class ServerSession implements ClientFrame.Handler {
                     frame.openWrites());
             Function<SubscriptionSink, SubscriptionService.Subscription> wanted =
                     services.subscriptions().subscribe(principal, criteria);
-            InstanceRegistry instances = services.fleet().instances();
+            InstanceRegistry instances = services.fleet().instances().from(host);
             boolean observes = frame.isObserver() || principal.isObserver(spec.environment(), spec.application());
             InstanceRegistry.Entry entry = observes
                     ? instances.follows(principal, spec, criteria.files())

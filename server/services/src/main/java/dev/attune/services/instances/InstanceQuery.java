@@ -197,7 +197,8 @@ public sealed interface InstanceQuery<R> {
                             each.spec().id(),
                             each.spec().ip(),
                             each.spec().labels(),
-                            releases.computeIfAbsent(each.states(), Sender::findReleases)))
+                            releases.computeIfAbsent(each.states(), Sender::findReleases),
+                            each.peer()))
                     .toArray(Sender[]::new);
         }
     }

@@ -38,6 +38,11 @@ public interface InstanceRegistry {
         return joined(caller, spec, files, false);
     }
 
+    /** Returns this registry for the instances whose connection comes from an address. Unlike the one that they claim, it confirms their metrics. */
+    default InstanceRegistry from(String peer) {
+        return this;
+    }
+
     /** A subscription of an instance. */
     interface Entry extends Follower {
         /** Records a report of the instance. */

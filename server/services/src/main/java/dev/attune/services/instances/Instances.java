@@ -117,15 +117,31 @@ public final class Instances implements InstanceRegistry {
 
     @Override
     public Entry joined(Principal caller, InstanceSpec spec, Set<String> files, boolean votes) {
-        return add(caller, spec, files, votes, false);
+        return add(caller, spec, files, votes, false, "");
     }
 
     @Override
     public Entry follows(Principal caller, InstanceSpec spec, Set<String> files) {
-        return add(caller, spec, files, false, true);
+        return add(caller, spec, files, false, true, "");
     }
 
-    private Entry add(Principal caller, InstanceSpec spec, Set<String> files, boolean votes, boolean follower) {
+    @Override
+    public InstanceRegistry from(String peer) {
+        return new InstanceRegistry() {
+            @Override
+            public Entry joined(Principal caller, InstanceSpec spec, Set<String> files, boolean votes) {
+                return add(caller, spec, files, votes, false, peer);
+            }
+
+            @Override
+            public Entry follows(Principal caller, InstanceSpec spec, Set<String> files) {
+                return add(caller, spec, files, false, true, peer);
+            }
+        };
+    }
+
+    private Entry add(
+            Principal caller, InstanceSpec spec, Set<String> files, boolean votes, boolean follower, String peer) {
         caller.requireReadable(spec.environment(), spec.application(), files);
         InstanceRecord record = new InstanceRecord(
                 InstanceRecord.Spec.of(spec),
@@ -136,7 +152,9 @@ public final class Instances implements InstanceRegistry {
                 List.of(),
                 votes,
                 Map.of(),
-                follower);
+                follower,
+                false,
+                peer);
         Live live = register(new InstanceScope(spec.environment(), spec.application()), record, caller, spec);
         live.publish(Change.JOINED);
         return live;

@@ -89,7 +89,8 @@ public final class ParticipantRoutes implements Routes {
                     ErrorCode.PERMISSION_DENIED, "This token only observes, so it cannot take part in rollouts.");
         var subscribe = subscriptions.subscribe(caller, new SubscriptionService.Criteria(spec, files, false, 0));
         return Reply.events(stream -> {
-                    InstanceRegistry.Entry entry = instances.joined(caller, spec, files, true);
+                    InstanceRegistry.Entry entry =
+                            instances.from(request.address()).joined(caller, spec, files, true);
                     serve(
                             stream,
                             new Participant(caller.name(), spec, entry, new VoterConnection(entry, false)),

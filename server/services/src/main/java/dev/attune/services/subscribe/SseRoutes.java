@@ -48,8 +48,8 @@ public final class SseRoutes implements Routes {
     /** The registry of subscribers that send an instance id. */
     @FunctionalInterface
     public interface Followers {
-        /** Registers a new subscriber. */
-        Follower follows(Principal caller, InstanceSpec spec, Set<String> files);
+        /** Registers a new subscriber, whose connection comes from {@code peer}. */
+        Follower follows(Principal caller, InstanceSpec spec, Set<String> files, String peer);
     }
 
     public SseRoutes(SubscriptionService subscriptions, Followers followers) {
@@ -94,7 +94,9 @@ public final class SseRoutes implements Routes {
     }
 
     private Follower register(Request request, InstanceSpec spec, Set<String> files) {
-        return spec.id().equals(ANONYMOUS) ? Follower.NOBODY : followers.follows(request.principal(), spec, files);
+        return spec.id().equals(ANONYMOUS)
+                ? Follower.NOBODY
+                : followers.follows(request.principal(), spec, files, request.address());
     }
 
     private static void follow(

@@ -63,7 +63,7 @@ final class FileHttpTest {
         FileServices files = FileServices.create(keyspace, Clock.systemUTC());
         new FileRoutes(files.reader()).mount(table);
         new PublishRoutes(files.publisher(), files.reader()).mount(table);
-        new SseRoutes(new SharedSubscriptions(keyspace, workers), (caller, spec, names) -> Follower.NOBODY)
+        new SseRoutes(new SharedSubscriptions(keyspace, workers), (caller, spec, names, peer) -> Follower.NOBODY)
                 .mount(table);
         int port = new HttpListener(vertx, table, authorizer, new LiveStreams())
                 .listen(HttpOptions.loopback(0))

@@ -102,6 +102,11 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
     double databaseSeconds;
     final Set<String> connected = new LinkedHashSet<>(List.of("orders"));
     boolean revertsSteps = true;
+
+    /** Whether the past of the applications is still being read from Prometheus. */
+    boolean awaitsPast;
+
+    Optional<String> gap = Optional.empty();
     String instancePrefix = "i";
     Optional<String> deployment = Optional.empty();
 
@@ -308,6 +313,21 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
     @Override
     public List<InstanceScope> listConnected() {
         return connected.stream().map(each -> new InstanceScope("prod", each)).toList();
+    }
+
+    @Override
+    public boolean isImported(InstanceScope application, long nowMillis) {
+        return !reporting.contains(application.application()) && gap.isPresent();
+    }
+
+    @Override
+    public boolean follow(InstanceScope application, long nowMillis) {
+        return !awaitsPast;
+    }
+
+    @Override
+    public Optional<String> findGap(InstanceScope application, long sinceMillis, long nowMillis) {
+        return gap;
     }
 
     @Override

@@ -81,6 +81,30 @@ final class BakeRunnerTest {
         assertThat(leader.events).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void outageOfPrometheus_leavesTheWriteUnjudged(boolean fromTheStart) {
+        if (fromTheStart) {
+            leader.reporting.clear();
+            leader.pass(1_200);
+        }
+        leader.gap = Optional.of("Prometheus is unreachable");
+        long write = leader.set(ADA, "other", "2");
+        leader.pass(320);
+        assertThat(leader.readResults(write)).containsExactly("orders not-judged: Prometheus is unreachable");
+    }
+
+    @Test
+    void bakeTime_waitsForThePastFromPrometheus() {
+        leader.awaitsPast = true;
+        long write = leader.set(ADA, "pool", "1");
+        leader.pass(15);
+        assertThat(leader.readResults(write)).isEmpty();
+        leader.awaitsPast = false;
+        leader.pass(60);
+        assertThat(leader.readResults(write)).singleElement().asString().startsWith("orders worse");
+    }
+
     @Test
     void earlierWriteWithoutHistory_doesNotHideTheHarmOfALaterOne() {
         leader.changeLeader();

@@ -60,6 +60,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -78,6 +79,9 @@ public final class RunningFacade implements AutoCloseable {
     public final SettingsService fileSettings;
     /** The clients that the list of instances would show. */
     public final List<InstanceSpec> listed = new CopyOnWriteArrayList<>();
+
+    /** Those of them that wait for changes. */
+    public final Set<InstanceSpec> listening = ConcurrentHashMap.newKeySet();
 
     private final Vertx vertx = Vertx.vertx();
     private final ExecutorService workers = Executors.newCachedThreadPool();
@@ -145,7 +149,14 @@ public final class RunningFacade implements AutoCloseable {
             public void report(List<ClientFrame.FileState> states, List<String> readKeys) {}
 
             @Override
+            public void setListening(boolean listens) {
+                if (listens) listening.add(spec);
+                else listening.remove(spec);
+            }
+
+            @Override
             public void left() {
+                listening.remove(spec);
                 listed.remove(spec);
             }
         };

@@ -15,6 +15,7 @@ import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Audience;
+import dev.attune.model.config.InstanceSpec;
 import dev.attune.services.auth.Callers;
 import dev.attune.services.publish.WriteOptions;
 import io.grpc.CallOptions;
@@ -157,6 +158,17 @@ final class NacosGrpcTest {
         assertThat(ask("ConfigQueryRequest", names(KEY)))
                 .startsWith("ErrorResponse")
                 .contains("\"errorCode\":301");
+    }
+
+    @Test
+    void clientThatListens_canBeACanary() throws Exception {
+        publish("a=1");
+        connect();
+        assertThat(nacos.listening).isEmpty();
+
+        listen("");
+
+        assertThat(nacos.listening).extracting(InstanceSpec::application).containsExactly("orders");
     }
 
     @Test

@@ -65,7 +65,7 @@ final class ImportedMetricsIT {
             attune.ok("status=200\nbanner=welcome\n", "put", "prod/" + application + "/app.properties", "-f", "-");
             jobs.append("- job_name: " + application + "\n  static_configs:\n");
             for (int i = 1; i <= INSTANCES; i++)
-                jobs.append("  - {targets: ['127.0.0.1:%d'], labels: {pod: host%d}}\n"
+                jobs.append("  - {targets: ['127.0.0.1:%s'], labels: {pod: host%s}}\n"
                         .formatted(startInstance(cluster, application, "host" + i), i));
         }
         Files.writeString(directory.resolve("prometheus.yml"), jobs);
@@ -109,7 +109,7 @@ final class ImportedMetricsIT {
         started.push(client);
         Config config = client.config(InstanceSpec.of(id, "prod", application));
         Map<String, Integer> requests = new TreeMap<>();
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/metrics", exchange -> {
             String status = config.getString("status", "");
             if (!status.equals("200")) harmed.add(id);

@@ -29,6 +29,7 @@ public final class ListedInstance {
     private final Reservation held;
     private final InstanceRegistry instances;
     private final Principal caller;
+    private final String peer;
     // Null if the labels did not fit in the memory budget.
     private final @Nullable InstanceSpec spec;
     // Guarded by this. The updates have no file contents, which would outlive their place in the memory budget.
@@ -39,6 +40,12 @@ public final class ListedInstance {
     private int listeners;
 
     public ListedInstance(InstanceRegistry instances, MemoryPool memory, Principal caller, InstanceSpec spec) {
+        this(instances, memory, caller, spec, "");
+    }
+
+    /** @param peer the address that its connection comes from */
+    public ListedInstance(InstanceRegistry instances, MemoryPool memory, Principal caller, InstanceSpec spec, String peer) {
+        this.peer = peer;
         this.instances = instances;
         this.caller = caller;
         this.memory = memory;
@@ -68,7 +75,7 @@ public final class ListedInstance {
         entry.left();
         entry = Follower.NOBODY;
         try {
-            entry = instances.follows(caller, spec, new TreeSet<>(files));
+            entry = instances.follows(caller, spec, new TreeSet<>(files), peer);
             List<FileContent> all = given.values().stream()
                     .flatMap(each -> each.files().stream())
                     .toList();

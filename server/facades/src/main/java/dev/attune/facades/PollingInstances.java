@@ -47,7 +47,7 @@ public final class PollingInstances {
         Polling polling = all.compute(
                 spec,
                 (same, known) -> new Polling(
-                        known == null ? new ListedInstance(registry.from(peer), memory, caller, spec) : known.listed,
+                        known == null ? new ListedInstance(registry, memory, caller, spec, peer) : known.listed,
                         System.nanoTime()));
         if (!polling.listed.isListed()) all.remove(spec, polling);
         return polling.listed;

@@ -47,6 +47,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
     private final NacosAddressMapper places;
     private final LiveStreams streams;
     private final InstanceRegistry instances;
+    private final String peer;
     private final Map<HttpConnection, ConnectedClient> clients;
     private final Reservation held;
     private volatile NacosCaller client = new NacosCaller("", Map.of());
@@ -71,8 +72,8 @@ final class ConnectedClient implements GrpcMethod.Inbound {
         this.listening = listening;
         this.places = places;
         this.streams = streams;
-        this.instances =
-                instances.from(String.valueOf(call.connection().remoteAddress().hostAddress()));
+        this.instances = instances;
+        this.peer = String.valueOf(call.connection().remoteAddress().hostAddress());
         this.clients = clients;
         this.held = streams.memory().subscriptions().reservation();
     }
@@ -95,8 +96,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
         });
         if (labels.containsKey(NacosAuthenticator.TAG)) labels.putIfAbsent("tag", labels.get(NacosAuthenticator.TAG));
         labels.put("client", notice.text("clientVersion"));
-        String address = String.valueOf(call.connection().remoteAddress().hostAddress());
-        client = new NacosCaller(notice.address().isEmpty() ? address : notice.address(), labels);
+        client = new NacosCaller(notice.address().isEmpty() ? peer : notice.address(), labels);
         reserve(0);
         clients.put(call.connection(), this);
         // A client that offers abilities disconnects unless the server says which of them are used: none.
@@ -169,7 +169,7 @@ final class ConnectedClient implements GrpcMethod.Inbound {
 
     private ListedInstance list(Principal caller, InstanceSpec spec) {
         ListedInstance entry = listed.computeIfAbsent(
-                spec, absent -> new ListedInstance(instances, streams.memory().subscriptions(), caller, spec));
+                spec, absent -> new ListedInstance(instances, streams.memory().subscriptions(), caller, spec, peer));
         if (!entry.isListed()) listed.remove(spec);
         return entry;
     }

@@ -236,10 +236,7 @@ final class ServiceWiring {
                         core.host().memory()),
                 core::findClientRefusal);
         new EventRoutes(new Notices(core.keyspace())).mount(table);
-        new SseRoutes(
-                        subscriptions,
-                        (caller, spec, names, peer) -> instances.from(peer).follows(caller, spec, names))
-                .mount(table);
+        new SseRoutes(subscriptions, instances::follows).mount(table);
         new ParticipantRoutes(subscriptions, instances, voters).mount(table);
         new EffectiveRoutes(
                         subscriptions, files, new SecretReadLog(new KeyspaceClient(core.keyspace()), new Audit(clock)))

@@ -470,11 +470,11 @@ final class ServerSession implements ClientFrame.Handler {
                     frame.openWrites());
             Function<SubscriptionSink, SubscriptionService.Subscription> wanted =
                     services.subscriptions().subscribe(principal, criteria);
-            InstanceRegistry instances = services.fleet().instances().from(host);
+            InstanceRegistry instances = services.fleet().instances();
             boolean observes = frame.isObserver() || principal.isObserver(spec.environment(), spec.application());
             InstanceRegistry.Entry entry = observes
-                    ? instances.follows(principal, spec, criteria.files())
-                    : instances.joined(principal, spec, criteria.files(), frame.votes());
+                    ? instances.follows(principal, spec, criteria.files(), host)
+                    : instances.joined(principal, spec, criteria.files(), frame.votes(), host);
             Voters voters =
                     frame.votes() && !observes ? services.fleet().voters().with(findTraits(frame)) : Voters.NONE;
             Reservation waiting = services.memory().subscriptions().reservation();

@@ -38,9 +38,14 @@ public interface InstanceRegistry {
         return joined(caller, spec, files, false);
     }
 
-    /** Returns this registry for the instances whose connection comes from an address. Unlike the one that they claim, it confirms their metrics. */
-    default InstanceRegistry from(String peer) {
-        return this;
+    /** Registers an instance whose connection comes from {@code peer}. Unlike the address that it claims, that confirms its metrics. */
+    default Entry joined(Principal caller, InstanceSpec spec, Set<String> files, boolean votes, String peer) {
+        return joined(caller, spec, files, votes);
+    }
+
+    /** Registers a subscriber whose connection comes from {@code peer}. */
+    default Entry follows(Principal caller, InstanceSpec spec, Set<String> files, String peer) {
+        return follows(caller, spec, files);
     }
 
     /** A subscription of an instance. */

@@ -126,18 +126,13 @@ public final class Instances implements InstanceRegistry {
     }
 
     @Override
-    public InstanceRegistry from(String peer) {
-        return new InstanceRegistry() {
-            @Override
-            public Entry joined(Principal caller, InstanceSpec spec, Set<String> files, boolean votes) {
-                return add(caller, spec, files, votes, false, peer);
-            }
+    public Entry joined(Principal caller, InstanceSpec spec, Set<String> files, boolean votes, String peer) {
+        return add(caller, spec, files, votes, false, peer);
+    }
 
-            @Override
-            public Entry follows(Principal caller, InstanceSpec spec, Set<String> files) {
-                return add(caller, spec, files, false, true, peer);
-            }
-        };
+    @Override
+    public Entry follows(Principal caller, InstanceSpec spec, Set<String> files, String peer) {
+        return add(caller, spec, files, false, true, peer);
     }
 
     private Entry add(

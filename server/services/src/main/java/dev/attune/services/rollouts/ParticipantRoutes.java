@@ -90,7 +90,7 @@ public final class ParticipantRoutes implements Routes {
         var subscribe = subscriptions.subscribe(caller, new SubscriptionService.Criteria(spec, files, false, 0));
         return Reply.events(stream -> {
                     InstanceRegistry.Entry entry =
-                            instances.from(request.address()).joined(caller, spec, files, true);
+                            instances.joined(caller, spec, files, true, request.address());
                     serve(
                             stream,
                             new Participant(caller.name(), spec, entry, new VoterConnection(entry, false)),

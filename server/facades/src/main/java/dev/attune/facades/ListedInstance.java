@@ -44,7 +44,8 @@ public final class ListedInstance {
     }
 
     /** @param peer the address that its connection comes from */
-    public ListedInstance(InstanceRegistry instances, MemoryPool memory, Principal caller, InstanceSpec spec, String peer) {
+    public ListedInstance(
+            InstanceRegistry instances, MemoryPool memory, Principal caller, InstanceSpec spec, String peer) {
         this.peer = peer;
         this.instances = instances;
         this.caller = caller;

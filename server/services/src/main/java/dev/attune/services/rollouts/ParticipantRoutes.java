@@ -89,8 +89,7 @@ public final class ParticipantRoutes implements Routes {
                     ErrorCode.PERMISSION_DENIED, "This token only observes, so it cannot take part in rollouts.");
         var subscribe = subscriptions.subscribe(caller, new SubscriptionService.Criteria(spec, files, false, 0));
         return Reply.events(stream -> {
-                    InstanceRegistry.Entry entry =
-                            instances.joined(caller, spec, files, true, request.address());
+                    InstanceRegistry.Entry entry = instances.joined(caller, spec, files, true, request.address());
                     serve(
                             stream,
                             new Participant(caller.name(), spec, entry, new VoterConnection(entry, false)),

@@ -235,9 +235,13 @@ final class ServicesTest {
         subscriptions(new SharedSubscriptions(store, timer));
         Set<Verb> read = Set.of(Verb.READ);
         matrix.row("InstanceRegistry.joined/4", read, by -> instances.local().joined(by, INSTANCE, Set.of(), true));
-        matrix.row("InstanceRegistry.joined/5", read, by -> instances.local().joined(by, INSTANCE, Set.of(), true, "192.0.2.1"));
+        matrix.row("InstanceRegistry.joined/5", read, by -> instances
+                .local()
+                .joined(by, INSTANCE, Set.of(), true, "192.0.2.1"));
         matrix.row("InstanceRegistry.follows/3", read, by -> instances.local().follows(by, INSTANCE, Set.of()));
-        matrix.row("InstanceRegistry.follows/4", read, by -> instances.local().follows(by, INSTANCE, Set.of(), "192.0.2.1"));
+        matrix.row("InstanceRegistry.follows/4", read, by -> instances
+                .local()
+                .follows(by, INSTANCE, Set.of(), "192.0.2.1"));
         InstanceService fleet = new InstanceService(instances, files.reader());
         fleet(fleet);
         RestartRows.addTo(matrix, reads, files.reader(), audit);

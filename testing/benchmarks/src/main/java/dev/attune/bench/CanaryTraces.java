@@ -20,7 +20,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "CanaryTraces",
         mixinStandardHelpOptions = true,
-        footer = "%nThe files have requests, in the format of BakeTraces. If a sixth field names their client, they all go to one instance.")
+        footer =
+                "%nThe files have requests, in the format of BakeTraces. If a sixth field names their client, they all go to one instance.")
 public final class CanaryTraces implements Callable<Integer> {
     // The previous write has usually ended by then. Otherwise this one is left out.
     private static final int EVERY_MINUTES_MIN = 4;
@@ -54,7 +55,8 @@ public final class CanaryTraces implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--every must be at least " + EVERY_MINUTES_MIN);
         if (instances < 2) throw new ParameterException(spec.commandLine(), "--instances must be at least 2");
         PrintWriter out = spec.commandLine().getOut();
-        out.println("| trace | writes | no stage | passed | not judged | rolled back | failed a test | median wait | longest wait |");
+        out.println(
+                "| trace | writes | no stage | passed | not judged | rolled back | failed a test | median wait | longest wait |");
         out.println("|---|---:|---:|---:|---:|---:|---:|---:|---:|");
         for (Path file : files) out.println("| " + file.getFileName() + " | " + measure(file) + " |");
         return 0;

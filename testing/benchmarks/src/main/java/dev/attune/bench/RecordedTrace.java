@@ -1,7 +1,5 @@
 package dev.attune.bench;
 
-import java.util.HashMap;
-import java.util.Map;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
 import dev.attune.health.work.WorkOutcome;
@@ -10,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;

@@ -1,13 +1,9 @@
 package dev.attune.bench;
 
-import dev.attune.health.canary.CanaryJudge.Result;
-import dev.attune.health.canary.CanaryJudge.Decision;
 import dev.attune.health.canary.CanaryCandidates;
-import java.util.function.Supplier;
-import java.util.Comparator;
-import java.util.Collections;
-import java.util.ArrayList;
 import dev.attune.health.canary.CanaryJudge;
+import dev.attune.health.canary.CanaryJudge.Decision;
+import dev.attune.health.canary.CanaryJudge.Result;
 import dev.attune.health.canary.CanaryRule;
 import dev.attune.health.canary.Visibility;
 import dev.attune.health.guards.CanaryCondition;
@@ -29,6 +25,9 @@ import dev.attune.signals.series.SeriesId;
 import dev.attune.signals.series.SignalLimits;
 import dev.attune.signals.series.SignalStore;
 import dev.attune.signals.series.Steps;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +35,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Instances that share the requests of a trace, by their clients or at random, and the leader's metrics of them, in virtual time. Not thread-safe. */
@@ -102,7 +102,8 @@ final class ReplayedFleet {
         while (true) {
             Set<String> busy = CanaryCandidates.listBusy(log);
             String canary = Collections.min(
-                    candidates, Comparator.comparing((String each) -> !busy.contains(each)).thenComparing(tested::contains));
+                    candidates,
+                    Comparator.comparing((String each) -> !busy.contains(each)).thenComparing(tested::contains));
             boolean mayReplace = tested.size() - failures < REPLACEMENTS_MAX;
             tested.add(canary);
             Decision decision = runTest(judge, canary, before, first, mayReplace);
@@ -127,7 +128,8 @@ final class ReplayedFleet {
                     analyze(sides, first, changed)
                             .review(EVALUATOR, guards, evidence, Map.of(), before, CanaryCondition.UNKNOWN),
                     log,
-                    new CanaryJudge.Stage(Set.of(canary), changed, true, steps >= CanaryRule.DEADLINE_STEPS, mayReplace));
+                    new CanaryJudge.Stage(
+                            Set.of(canary), changed, true, steps >= CanaryRule.DEADLINE_STEPS, mayReplace));
         });
         store.compare(Map.of());
         return decision;

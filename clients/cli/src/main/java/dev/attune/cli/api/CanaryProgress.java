@@ -57,8 +57,8 @@ final class CanaryProgress {
             shownStep = info.progress().step();
             stageNanos = System.nanoTime();
             reminders = 0;
-            messages.accept((info.progress().stage() > 1 ? "second test: " : "") + "testing on the canary " + listCanaries() + " for about " + planned + " s (rollout "
-                    + info.number() + ")");
+            messages.accept((info.progress().stage() > 1 ? "second test: " : "") + "testing on the canary "
+                    + listCanaries() + " for about " + planned + " s (rollout " + info.number() + ")");
         }
         long due = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - stageNanos) / REMINDER_SECONDS;
         if (due == reminders) return;

@@ -91,7 +91,9 @@ public final class CanaryRule {
     Optional<Harm> findOnOthers() {
         int length = reference.stepsPerReport();
         int reports = length == 1 ? LASTING_REPORTS : PROMPT_REPORTS;
-        if (others.isEmpty() || reference.usual().sumKinds().done() < HarmRule.REQUESTS_MIN || steps.size() < reports * length) return Optional.empty();
+        if (others.isEmpty()
+                || reference.usual().sumKinds().done() < HarmRule.REQUESTS_MIN
+                || steps.size() < reports * length) return Optional.empty();
         boolean lasts = IntStream.range(0, reports)
                 .mapToObj(i -> Period.sumNewest(steps.subList(0, steps.size() - i * length), length))
                 .allMatch(each -> findOnOthers(each).isPresent());
@@ -102,7 +104,8 @@ public final class CanaryRule {
     private Optional<Harm> findOnOthers(Period period) {
         GrossHarm gross = new GrossHarm(reference);
         return gross.findOn(others, period)
-                .filter(each -> each.symptom() != Symptom.SLOWS || gross.findOnAll(period).isPresent());
+                .filter(each -> each.symptom() != Symptom.SLOWS
+                        || gross.findOnAll(period).isPresent());
     }
 
     /** Returns whether gross harm began within 20 seconds, has not ended, and is confined to the canaries. */
@@ -112,7 +115,8 @@ public final class CanaryRule {
         Period first = Period.sum(steps.subList(0, PROMPT_REPORTS));
         Period last = steps.get(steps.size() - 1);
         return gross.findOn(canaries, first)
-                        .filter(each -> each.count() >= PROMPT_WORK_MIN || each.symptom() == Symptom.UNREADY || hangs(first))
+                        .filter(each ->
+                                each.count() >= PROMPT_WORK_MIN || each.symptom() == Symptom.UNREADY || hangs(first))
                         .isPresent()
                 && (gross.findOn(canaries, last).isPresent() || countWork(last) < PROMPT_WORK_MIN)
                 && gross.findOn(others, all).isEmpty();
@@ -174,11 +178,13 @@ public final class CanaryRule {
                 || countWork(all) >= TESTING_WORK_MIN
                 || !hasNoWork()
                 // Work that was there before the value may hang now.
-                || (countWork(reference.latest()) > 0 && !(isIdle() && reference.usual().total().all() > 0))) return false;
+                || (countWork(reference.latest()) > 0
+                        && !(isIdle() && reference.usual().total().all() > 0))) return false;
         Set<String> busy = CanaryCandidates.listBusy(log);
         return !busy.isEmpty()
                 && Collections.disjoint(busy, canaries)
-                && all.limitTo(busy).sumKinds().all() / busy.size() / steps.size() * STAGE_STEPS >= HarmRule.REQUESTS_MIN;
+                && all.limitTo(busy).sumKinds().all() / busy.size() / steps.size() * STAGE_STEPS
+                        >= HarmRule.REQUESTS_MIN;
     }
 
     private boolean hasNoWork() {

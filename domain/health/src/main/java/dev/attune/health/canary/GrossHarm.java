@@ -65,7 +65,9 @@ record GrossHarm(Reference before) {
         return findHang(now).or(() -> now.listKinds().stream()
                 .flatMap(kind -> Stream.concat(
                                 Stream.of(Period.ALL),
-                                byOperation ? before.usual().select(kind).operations().names().stream() : Stream.empty())
+                                byOperation
+                                        ? before.usual().select(kind).operations().names().stream()
+                                        : Stream.empty())
                         .filter(operation -> !operation.equals(Period.UNMATCHED))
                         .flatMap(operation -> findInWork(kind, operation, now.select(kind)).stream()))
                 .findFirst());
@@ -83,9 +85,7 @@ record GrossHarm(Reference before) {
                                 && !(now.total().done() > SUCCESSES_KEPT * expected);
                     case UNKNOWN -> expected >= SILENCED_MIN && now.total().all() < SILENT_SHARE * expected;
                 };
-        return hangs
-                ? Optional.of(new Harm(Symptom.SILENT, "", List.of(), expected, 0, 0, false))
-                : Optional.empty();
+        return hangs ? Optional.of(new Harm(Symptom.SILENT, "", List.of(), expected, 0, 0, false)) : Optional.empty();
     }
 
     private static double expectSuccesses(Period then, Period now) {
@@ -117,8 +117,8 @@ record GrossHarm(Reference before) {
         Work work = now.get(operation);
         double rise = symptom == Symptom.FAILS ? FAILING_RISE : REFUSING_RISE;
         if (symptom.count(work) < EVENTS_MIN
-                || symptom.measureShare(work) <= measureShare(symptom, then.get(operation)) + (isAll ? rise : OPERATION_RISE))
-            return false;
+                || symptom.measureShare(work)
+                        <= measureShare(symptom, then.get(operation)) + (isAll ? rise : OPERATION_RISE)) return false;
         if (symptom == Symptom.FAILS && !kind.isRetried()) return true;
         // The share of abandoned streams also rises when other requests are rare.
         double scale = now.exposure() / then.exposure();

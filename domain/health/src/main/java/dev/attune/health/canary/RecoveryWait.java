@@ -1,13 +1,13 @@
 package dev.attune.health.canary;
 
-import dev.attune.health.work.TrafficLog;
-import java.util.stream.IntStream;
 import dev.attune.health.bake.Harm;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
+import dev.attune.health.work.TrafficLog;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -72,7 +72,11 @@ record RecoveryWait(Reference before, List<Period> steps) {
 
     /** Returns whether some instances have done work since the value was withdrawn. */
     boolean haveSucceeded(Collection<String> instances) {
-        return Period.sumNewest(steps, countSteps()).limitTo(instances).sumKinds().done() >= STEPS_MIN;
+        return Period.sumNewest(steps, countSteps())
+                        .limitTo(instances)
+                        .sumKinds()
+                        .done()
+                >= STEPS_MIN;
     }
 
     private Optional<String> findOn(String instance) {

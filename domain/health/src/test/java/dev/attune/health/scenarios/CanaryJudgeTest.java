@@ -118,7 +118,8 @@ final class CanaryJudgeTest {
         var write = new SimulatedWrite(shop(20, x -> x.when(x.time > 25, () -> x.answer(ALL, 503, 0.8))));
 
         assertThat(write.run())
-                .matches(each -> each.result() == Result.UNTESTED && each.reason().contains("5xx"));
+                .matches(each ->
+                        each.result() == Result.UNTESTED && each.reason().contains("5xx"));
         assertThat(write.countTests()).isEqualTo(1);
     }
 
@@ -194,7 +195,8 @@ final class CanaryJudgeTest {
                 System.out.println(seed + ", " + scenario.name() + ", " + ending.seconds + " s: " + ending.decision);
             endings.add(ending);
         }
-        System.out.println("| | passed | not judged | of those, undone | stopped | untested | seconds: median, 95th percentile |");
+        System.out.println(
+                "| | passed | not judged | of those, undone | stopped | untested | seconds: median, 95th percentile |");
         for (RouteScenario scenario : scenarios)
             printRow(
                     scenario.name(),

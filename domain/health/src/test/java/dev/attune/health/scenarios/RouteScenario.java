@@ -1,8 +1,8 @@
 package dev.attune.health.scenarios;
 
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What a release, or something at the same time, does to the requests of a {@link SimulatedShop}. */
@@ -39,7 +39,9 @@ record RouteScenario(String name, int instancesMin, Consumer<ShopSecond> effect)
                 x.add("GET UNKNOWN", 401, 0.05, 0.002);
                 x.when(x.hasRelease, () -> x.filter(PAY, 401, 1));
             }),
-            ofRelease("slower late in the stage", x -> x.when(x.exposure.own() > x.between(100, 140), () -> x.slow(ALL, 30))),
+            ofRelease(
+                    "slower late in the stage",
+                    x -> x.when(x.exposure.own() > x.between(100, 140), () -> x.slow(ALL, 30))),
             ofRelease("stalls once a minute", x -> x.when(x.time % 60 >= 50, () -> x.slow(ALL, 60))),
             new RouteScenario("slower after the canary left a slowdown last", 2, x -> {
                 x.when(x.time > -260 && x.time < (x.instance == 0 ? -25 : -80), () -> x.slow(ALL, 20));
@@ -133,18 +135,22 @@ record RouteScenario(String name, int instancesMin, Consumer<ShopSecond> effect)
 
     /** Callers with one request a second, each of which moves to a random instance after 100 of them, as with Tomcat and kube-proxy. */
     static final List<RouteScenario> KEPT_CONNECTIONS = Stream.of(4, 8, 16, 32)
-            .map(count -> of(count + " kept connections", x -> x.multiplyLoad((double) IntStream.range(0, count)
-                    .filter(each -> {
-                        long period = Math.floorDiv(x.time + (int) x.draw(each, 0, 100), 100);
-                        return (int) x.draw(100 * period + each + 10_000, 0, x.countInstances()) == x.instance;
-                    })
-                    .count())))
+            .map(count -> of(
+                    count + " kept connections",
+                    x -> x.multiplyLoad((double) IntStream.range(0, count)
+                            .filter(each -> {
+                                long period = Math.floorDiv(x.time + (int) x.draw(each, 0, 100), 100);
+                                return (int) x.draw(100 * period + each + 10_000, 0, x.countInstances()) == x.instance;
+                            })
+                            .count())))
             .toList();
 
     /** Values that take an instance out, whether or not it keeps them. */
     static final List<RouteScenario> BREAKING = List.of(
             of("a crash", x -> x.when(x.isBroken(x.between(0, 40), x.draw(1, 30, 90)), x::die)),
-            of("a hang until a restart", x -> x.when(x.isBroken(x.between(0, 40), x.draw(1, 60, 240)), () -> x.hang(ALL))),
+            of(
+                    "a hang until a restart",
+                    x -> x.when(x.isBroken(x.between(0, 40), x.draw(1, 60, 240)), () -> x.hang(ALL))),
             of("a hang for good", x -> x.when(x.isBroken(x.between(0, 40), 1e6), () -> x.hang(ALL))));
 
     private static RouteScenario ofHost(String name, int shortest, int longest, Consumer<ShopSecond> effect) {

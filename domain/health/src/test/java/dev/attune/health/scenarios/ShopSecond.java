@@ -1,8 +1,8 @@
 package dev.attune.health.scenarios;
 
-import java.util.SplittableRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 
 /** The requests of one instance of a {@link SimulatedShop} in one second. An empty route stands for all routes. */
@@ -65,7 +65,9 @@ final class ShopSecond {
 
     /** Returns a random value that stays the same for the whole run, and is independent of the others. */
     double draw(long key, double low, double high) {
-        return new SplittableRandom(Double.doubleToLongBits(severity) + key).split().nextDouble(low, high);
+        return new SplittableRandom(Double.doubleToLongBits(severity) + key)
+                .split()
+                .nextDouble(low, high);
     }
 
     int countInstances() {

@@ -1,6 +1,5 @@
 package dev.attune.health.scenarios;
 
-import java.util.Arrays;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.CanaryRule;
 import dev.attune.health.guards.CanaryCondition;
@@ -30,6 +29,7 @@ import dev.attune.signals.series.SignalLimits;
 import dev.attune.signals.series.SignalStore;
 import dev.attune.signals.series.Steps;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -217,7 +217,11 @@ final class SimulatedShop {
                 Steps.DEFAULT.times(CanaryRule.STAGE_STEPS),
                 StageEvaluator.DEFAULT.pointsMin());
         StageEvidence stage = new StageEvidence(
-                List.of(), new StageEvidence.Canaries(1, 1, 0, 0), newErrors.evidence(), (now - changedSeconds) * 1_000L, "");
+                List.of(),
+                new StageEvidence.Canaries(1, 1, 0, 0),
+                newErrors.evidence(),
+                (now - changedSeconds) * 1_000L,
+                "");
         return analyze().review(evaluator, guards, stage, Map.of(), history, readCondition());
     }
 
@@ -267,7 +271,9 @@ final class SimulatedShop {
                     instance,
                     time,
                     new ShopSecond.Exposure(
-                            time >= gotSeconds[instance] && time < lostSeconds[instance] ? time - gotSeconds[instance] : -1,
+                            time >= gotSeconds[instance] && time < lostSeconds[instance]
+                                    ? time - gotSeconds[instance]
+                                    : -1,
                             time >= firstGotSeconds && time < lastLostSeconds ? time - firstGotSeconds : -1),
                     severity,
                     usual,

@@ -1,11 +1,11 @@
 package dev.attune.health.scenarios;
 
 import dev.attune.health.bake.Bake;
+import dev.attune.health.canary.CanaryCandidates;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.CanaryJudge.Decision;
 import dev.attune.health.canary.CanaryJudge.Result;
 import dev.attune.health.canary.CanaryRule;
-import dev.attune.health.canary.CanaryCandidates;
 import dev.attune.health.work.TrafficLog;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -154,7 +154,8 @@ final class ConventionsTest {
                             Map.of(),
                             before,
                             CanaryCondition.UNKNOWN);
-            var decision = judge.decide(review, log, new CanaryJudge.Stage(Set.of("i0"), first, true, steps >= 18, false));
+            var decision =
+                    judge.decide(review, log, new CanaryJudge.Stage(Set.of("i0"), first, true, steps >= 18, false));
             if (decision.result() != CanaryJudge.Result.WAITING) return decision;
             passStep(changed, usual);
         }

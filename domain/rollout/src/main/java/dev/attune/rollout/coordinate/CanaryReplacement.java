@@ -1,7 +1,5 @@
 package dev.attune.rollout.coordinate;
 
-import java.util.function.BinaryOperator;
-import java.util.Comparator;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Strategy;
@@ -18,10 +16,12 @@ import dev.attune.rollout.record.TargetCause;
 import dev.attune.rollout.record.TargetPlacement;
 import dev.attune.rollout.rules.FleetRules;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /** Keeps a stage supplied with canaries while instances stop, abstain and connect. It sees one rollout at one moment. */
 final class CanaryReplacement {

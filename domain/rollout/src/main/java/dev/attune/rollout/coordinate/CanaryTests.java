@@ -60,14 +60,11 @@ final class CanaryTests {
     /** Returns the transition that ends a test, if it has failed or its canary has no work. Empty leaves the stage to the rules of all rollouts. */
     Optional<Transition> endTest() {
         // Only a rollback restarts an instance with the previous value, and a refusal is no doubt.
-        if (rollout.hasRestarts() || findTarget(CanaryTests::hasRefused).isPresent())
-            return Optional.empty();
+        if (rollout.hasRestarts() || findTarget(CanaryTests::hasRefused).isPresent()) return Optional.empty();
         Optional<String> failure = findVerdict(VerdictCause.DOUBT).or(this::findLoss);
         if (failure.isEmpty())
-            return findVerdict(VerdictCause.UNTESTED)
-                    .map(this::giveUp)
-                    .or(() -> findVerdict(VerdictCause.IDLE)
-                            .map(why -> withdraw(rollout, StepCause.CANARY_IDLE.encode() + why)));
+            return findVerdict(VerdictCause.UNTESTED).map(this::giveUp).or(() -> findVerdict(VerdictCause.IDLE)
+                    .map(why -> withdraw(rollout, StepCause.CANARY_IDLE.encode() + why)));
         if (record.isSecondTest())
             return Optional.of(Moves.back(
                     rollout,
@@ -102,7 +99,8 @@ final class CanaryTests {
 
     /** A process that gives up because of a value looks like a job that has finished, but jobs also finish without the value. */
     private Optional<String> findLoss() {
-        boolean othersStop = findTarget(each -> each.placement().otherStops() > 0).isPresent();
+        boolean othersStop =
+                findTarget(each -> each.placement().otherStops() > 0).isPresent();
         return findTarget(each -> each.dropped()
                         ? !othersStop && hasGivenUp(each, record.step())
                         : each.state() == InstanceState.LOST)
@@ -110,18 +108,24 @@ final class CanaryTests {
     }
 
     private static boolean hasGivenUp(InstanceProgress progress, long step) {
-        return progress.cause() == TargetCause.ENDED_ITSELF && progress.placement().canaryStops() > 0 && progress.step() == step;
+        return progress.cause() == TargetCause.ENDED_ITSELF
+                && progress.placement().canaryStops() > 0
+                && progress.step() == step;
     }
 
     /** Gives the canaries the previous value, and places them behind all other targets. */
     private Transition withdraw(Rollout planned, String why) {
-        int stage = ((Strategy.Progressive) planned.record().plan().strategy()).stages().size() - 1;
+        int stage = ((Strategy.Progressive) planned.record().plan().strategy())
+                        .stages()
+                        .size()
+                - 1;
         Transition.Move move = Moves.assignCohort(planned, stage, StageCohort.EMPTY, why, input.nowMillis());
         List<InstanceChange> changes = new ArrayList<>();
         rollout.targets().forEach((instance, target) -> {
             InstanceProgress progress = target.progress();
             if (rollout.isCanary(instance) || (progress.state() == InstanceState.LOST && !progress.dropped()))
-                changes.add(new InstanceChange(instance, retire(progress, move.next().step()), target.revision()));
+                changes.add(new InstanceChange(
+                        instance, retire(progress, move.next().step()), target.revision()));
         });
         return move.with(changes);
     }
@@ -129,7 +133,8 @@ final class CanaryTests {
     private InstanceProgress retire(InstanceProgress canary, long step) {
         TargetPlacement tested = canary.placement().withPlace(TargetPlacement.TESTED);
         if (canary.state() != InstanceState.LOST)
-            return canary.advance(InstanceState.OFFERED, "", step, input.nowMillis()).withPlacement(tested);
+            return canary.advance(InstanceState.OFFERED, "", step, input.nowMillis())
+                    .withPlacement(tested);
         String why = "it was lost with the release: " + canary.reason();
         return new InstanceProgress(InstanceState.LOST, why, step, input.nowMillis(), false, true, tested);
     }
@@ -142,7 +147,8 @@ final class CanaryTests {
         Optional<InstanceRef> missing = findMissing();
         int stage = record.at().stage();
         // The guards give up first, unless they are missing.
-        boolean isOverdue = input.elapsedMillis() >= 2 * (plan.stages().get(stage).minimumMillis() + plan.verdictMillis());
+        boolean isOverdue =
+                input.elapsedMillis() >= 2 * (plan.stages().get(stage).minimumMillis() + plan.verdictMillis());
         Optional<String> obstacle = findVerdict(VerdictCause.UNTESTED)
                 .or(() -> Optional.of("its guards gave no verdict in time").filter(any -> isOverdue));
         if (obstacle.isPresent())

@@ -1,6 +1,5 @@
 package dev.attune.rollout.coordinate;
 
-import dev.attune.rollout.record.StepCause;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
@@ -8,6 +7,7 @@ import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.StepCause;
 import dev.attune.rollout.record.Target;
 import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord;

@@ -1,7 +1,7 @@
 package dev.attune.rollout.record;
 
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.rollout.plan.RolloutKind;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -49,7 +49,10 @@ final class CanaryTestsTest {
 
         say(VerdictCause.WELL);
         assertThat(applyCanary()).isNotEqualTo(first);
-        assertThat(scene.judged(Judgement.PASSED).all(InstanceState.APPLIED).record().phase())
+        assertThat(scene.judged(Judgement.PASSED)
+                        .all(InstanceState.APPLIED)
+                        .record()
+                        .phase())
                 .isEqualTo(Phase.COMMITTED);
     }
 

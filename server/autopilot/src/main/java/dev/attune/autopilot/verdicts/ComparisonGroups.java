@@ -53,8 +53,9 @@ record ComparisonGroups(SortedMap<SignalScope, SortedMap<String, ComparisonSide>
 
     /** Returns the last position that had the release before the latest stage that added instances; -1 for none. */
     private static long boundBefore(RolloutRecord record, Map<InstanceRef, Target> targets) {
-        if (record.at().stage() < 1 || record.isSecondTest() || !(record.plan().strategy() instanceof Strategy.Progressive progressive))
-            return -1;
+        if (record.at().stage() < 1
+                || record.isSecondTest()
+                || !(record.plan().strategy() instanceof Strategy.Progressive progressive)) return -1;
         long[] places = targets.entrySet().stream()
                 .mapToLong(each ->
                         CohortOrder.of(record, each.getKey(), each.getValue().progress()))

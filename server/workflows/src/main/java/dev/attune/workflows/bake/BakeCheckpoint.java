@@ -20,7 +20,12 @@ import org.jspecify.annotations.Nullable;
  * @param incidentWrites those among them that were made during an incident; null if an earlier version stored it
  * @param deployment describes a deployment beside these writes; empty for none
  */
-record BakeCheckpoint(ReferenceSummary reference, List<Long> writes, List<Long> pastRepairs, @Nullable List<Long> incidentWrites, String deployment) {
+record BakeCheckpoint(
+        ReferenceSummary reference,
+        List<Long> writes,
+        List<Long> pastRepairs,
+        @Nullable List<Long> incidentWrites,
+        String deployment) {
     static final KeyRange ALL = KeyRange.prefix(SystemKeys.of("bake/"));
 
     static Bytes key(InstanceScope application) {

@@ -59,8 +59,8 @@ final class StoredReferences {
         for (InstanceScope application : applications) {
             if (dueMillis.containsKey(application)) continue;
             Optional<ReferenceSummary> present = context.traffic().read(application, nowMillis, ReferenceSummary::read);
-            present.ifPresent(each ->
-                    context.store().accept(new BakeCheckpoint(each, List.of(), List.of(), List.of(), "").store(application)));
+            present.ifPresent(each -> context.store()
+                    .accept(new BakeCheckpoint(each, List.of(), List.of(), List.of(), "").store(application)));
             dueMillis.put(application, nowMillis + steps.times(present.isPresent() ? STORE_STEPS : RETRY_STEPS));
         }
     }

@@ -2,13 +2,13 @@ package dev.attune.e2e.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.rollout.record.VerdictCause;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord.Judgement;
 import java.io.IOException;
 import java.time.Duration;

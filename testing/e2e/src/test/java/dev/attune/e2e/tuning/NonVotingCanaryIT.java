@@ -61,7 +61,7 @@ final class NonVotingCanaryIT {
                 .withArguments("--facade", "apollo=" + apollo + ",anonymous=" + file);
         cluster.start();
         attune = new InProcessCli(directory, cluster.endpoints().get(0), token);
-        metrics = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        metrics = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         metrics.start();
         for (String each : List.of("shop", "leaving", "staged")) start(each, true);
         start("reading", false);

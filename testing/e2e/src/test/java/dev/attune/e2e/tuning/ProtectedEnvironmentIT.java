@@ -125,16 +125,17 @@ final class ProtectedEnvironmentIT {
     /** Lets all instances of an application fail until the value of its write is withdrawn. */
     private void runOutage(String application) {
         failing.add(application);
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ok("rollout list prod -o json"))
-                        .contains("the first test failed on the canary " + application + "/"));
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(ok("rollout list prod -o json"))
+                .contains("the first test failed on the canary " + application + "/"));
         failing.remove(application);
     }
 
     private RunningProcess startReleasedCli(Path directory, int number, String... arguments) throws Exception {
         List<Path> released = EarlierVersions.listLibraries();
         return ProcessLauncher.java(
-                        ProcessLauncher.FAST_START, released.get(released.size() - 1) + "/*", "dev.attune.cli.AttuneCli")
+                        ProcessLauncher.FAST_START,
+                        released.get(released.size() - 1) + "/*",
+                        "dev.attune.cli.AttuneCli")
                 .arguments(arguments)
                 .environment("ATTUNE_ENDPOINTS", cluster.endpoints().get(number % 3))
                 .environment("ATTUNE_TOKEN", cluster.token())

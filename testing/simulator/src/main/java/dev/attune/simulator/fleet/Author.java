@@ -1,6 +1,5 @@
 package dev.attune.simulator.fleet;
 
-import dev.attune.rollout.record.VerdictCause;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
@@ -24,6 +23,7 @@ import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
+import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.simulator.random.SeededRandom;
 import dev.attune.simulator.reach.RolloutMarker;
@@ -292,7 +292,8 @@ final class Author {
         }
         VerdictCause cause = chooseCause(record, drawn);
         if (cause != VerdictCause.OTHER)
-            judgement = cause == VerdictCause.DOUBT ? VerdictRecord.Judgement.FAILED : VerdictRecord.Judgement.UNDECIDED;
+            judgement =
+                    cause == VerdictCause.DOUBT ? VerdictRecord.Judgement.FAILED : VerdictRecord.Judgement.UNDECIDED;
         VerdictRecord verdict = new VerdictRecord(step, judgement, score, cause.encode("p99"));
         node.propose(
                 Operation.Put.of(RolloutKeys.verdict("prod", record.number()), RolloutRecordCodec.encode(verdict)),
@@ -302,7 +303,8 @@ final class Author {
     /** @param drawn 0 for a verdict that lets the rollout go on */
     private static VerdictCause chooseCause(RolloutRecord record, int drawn) {
         if (record.kind() != RolloutKind.PROTECTED_WRITE) return VerdictCause.OTHER;
-        if (record.isWithdrawn()) return drawn < 4 ? VerdictCause.WELL : drawn == 4 ? VerdictCause.UNTESTED : VerdictCause.OTHER;
+        if (record.isWithdrawn())
+            return drawn < 4 ? VerdictCause.WELL : drawn == 4 ? VerdictCause.UNTESTED : VerdictCause.OTHER;
         if (drawn == 2) return VerdictCause.IDLE;
         return drawn >= 3 && drawn != 5 && !record.isSecondTest() ? VerdictCause.DOUBT : VerdictCause.OTHER;
     }

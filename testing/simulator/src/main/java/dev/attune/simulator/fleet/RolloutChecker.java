@@ -252,7 +252,10 @@ final class RolloutChecker {
                 && former.progress().dropped()
                 && target.progress().state() == InstanceState.OFFERED;
         // A protected write goes on without the canary that it has lost, once its value is withdrawn.
-        boolean isLeftBehind = former != null && !former.progress().dropped() && target.progress().dropped() && record.isWithdrawn();
+        boolean isLeftBehind = former != null
+                && !former.progress().dropped()
+                && target.progress().dropped()
+                && record.isWithdrawn();
         if (former != null && former.progress().state() == InstanceState.LOST && !returns && !isLeftBehind)
             throw new BrokenInvariant(Invariant.TOTALS_ADD_UP, what + " was lost before");
     }

@@ -1,6 +1,5 @@
 package dev.attune.simulator.fleet;
 
-import dev.attune.rollout.record.StepCause;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.Quorum;
@@ -10,6 +9,7 @@ import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.StepCause;
 import dev.attune.rollout.record.Target;
 import dev.attune.simulator.judge.BrokenInvariant;
 import dev.attune.simulator.judge.Invariant;
@@ -142,7 +142,8 @@ final class RolloutInvariants {
         boolean isAdvanced = write.reason().startsWith("advanced");
         if (write.phase() == Phase.DO_COMMIT
                 && !isAdvanced
-                && (former.isWithdrawn() || (former.isSecondTest() && write.reason().contains("could not judge"))))
+                && (former.isWithdrawn()
+                        || (former.isSecondTest() && write.reason().contains("could not judge"))))
             broken(Invariant.DOUBT_IS_SETTLED, "rollout " + write.number() + " switches after " + former.reason());
         if (write.cause() == StepCause.CANARY_IDLE) reach.mark(RolloutMarker.IDLE_CANARY_WITHDRAWN);
         if (write.cause() == StepCause.UNTESTED) reach.mark(RolloutMarker.ROLLED_BACK_UNTESTED);

@@ -35,7 +35,8 @@ final class CanaryStages {
     private void observeSecondTest(JsonNode rollout) {
         String reason = rollout.path("reason").asText();
         secondTests.add(rollout.path("number").asLong());
-        boolean isEarly = reason.startsWith("the first test failed") && rollout.path("states").has("APPLIED");
+        boolean isEarly = reason.startsWith("the first test failed")
+                && rollout.path("states").has("APPLIED");
         boolean isUnsettled =
                 rollout.path("phase").asText().equals("COMMITTED") && reason.contains("could not judge the release");
         if (isEarly || isUnsettled)

@@ -3,6 +3,7 @@ package dev.attune.autopilot.prometheus;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.attune.config.record.JsonFactories;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.TreeMap;
 
 /** One series of a query's result, with its finite samples, oldest first. */
 public record RawSeries(SortedMap<String, String> labels, List<Point> points) {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactories.builder().build();
 
     /** One sample. */
     public record Point(long atMillis, double value) {}

@@ -2,6 +2,7 @@ package dev.attune.autopilot.imports;
 
 import dev.attune.autopilot.prometheus.PrometheusClient;
 import dev.attune.autopilot.prometheus.RawSeries;
+import dev.attune.autopilot.prometheus.ResponseBudget;
 import dev.attune.autopilot.signals.ImportedReport;
 import dev.attune.autopilot.signals.InstanceNames;
 import dev.attune.autopilot.signals.LeaderSignalStore;
@@ -67,21 +68,21 @@ final class ApplicationImport {
      *
      * @param replays whether it reads the past too, and replaces what the store has
      */
-    CompletableFuture<MetricCoverage> read(boolean replays, long nowMillis) {
+    CompletableFuture<MetricCoverage> read(boolean replays, ResponseBudget budget, long nowMillis) {
         WorkQueries queries = new WorkQueries(signals.listOwnTimers(scope));
         List<InstanceNames> instances = signals.listNames(scope);
         boolean isCurrent =
                 !replays && instances.equals(matchedInstances) && nowMillis < matchedMillis + steps.times(MATCH_STEPS);
         CompletableFuture<Void> matching = isCurrent
                 ? CompletableFuture.completedFuture(null)
-                : select(queries.findProcesses(scope.application(), instances), nowMillis)
+                : select(queries.findProcesses(scope.application(), instances), budget, nowMillis)
                         .thenAccept(found -> match(found, instances, nowMillis));
-        return matching.thenCompose(matched -> readSamples(queries, replays, nowMillis))
+        return matching.thenCompose(matched -> readSamples(queries, replays, budget, nowMillis))
                 .thenApplyAsync(series -> ingest(series, replays, nowMillis), workers);
     }
 
-    private CompletableFuture<List<RawSeries>> select(String query, long nowMillis) {
-        return prometheus.select(scope.environment(), query, nowMillis, workers);
+    private CompletableFuture<List<RawSeries>> select(String query, ResponseBudget budget, long nowMillis) {
+        return prometheus.select(scope.environment(), query, nowMillis, budget, workers);
     }
 
     private void match(List<RawSeries> found, List<InstanceNames> instances, long nowMillis) {
@@ -119,7 +120,8 @@ final class ApplicationImport {
                 .toList();
     }
 
-    private CompletableFuture<List<RawSeries>> readSamples(WorkQueries queries, boolean replays, long nowMillis) {
+    private CompletableFuture<List<RawSeries>> readSamples(
+            WorkQueries queries, boolean replays, ResponseBudget budget, long nowMillis) {
         if (histories.isEmpty()) return CompletableFuture.completedFuture(List.of());
         if (seriesCount > SERIES_MAX)
             throw new AttuneException(
@@ -130,7 +132,7 @@ final class ApplicationImport {
                 : nowMillis - readMillis + steps.times(LATE_STEPS);
         List<ScrapedProcess> processes =
                 histories.values().stream().map(ScrapeHistory::process).toList();
-        return select(queries.readSamples(processes, windowMillis), nowMillis);
+        return select(queries.readSamples(processes, windowMillis), budget, nowMillis);
     }
 
     private MetricCoverage ingest(List<RawSeries> series, boolean replays, long nowMillis) {

@@ -2,6 +2,7 @@ package dev.attune.autopilot.imports;
 
 import dev.attune.api.health.Finding;
 import dev.attune.autopilot.prometheus.PrometheusClient;
+import dev.attune.autopilot.prometheus.ResponseBudget;
 import dev.attune.autopilot.signals.LeaderSignalStore;
 import dev.attune.autopilot.signals.MetricCoverage;
 import dev.attune.autopilot.signals.MetricImport;
@@ -14,9 +15,11 @@ import dev.attune.services.problems.ProblemScope;
 import dev.attune.services.problems.ProblemSource;
 import dev.attune.signals.series.Steps;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +27,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,8 +42,7 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
     private static final int GAP_STEPS = 2;
     private static final long GAP_MILLIS_MIN = 3_000;
     private static final long PROBLEM_MILLIS = 300_000;
-    private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_700);
-    private static final long WAIT_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final Duration RESPONSE_BUDGET = Duration.ofMillis(1_700);
     private static final String SLOW = "Prometheus has not responded in time";
 
     private final LeaderSignalStore signals;
@@ -53,9 +54,9 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
     private final Map<SignalScope, Session> sessions = new HashMap<>();
     // The last failure of each server, until it responds again.
     private final Map<String, Failure> failures = new TreeMap<>();
+    // Those whose present read has exceeded its budget.
+    private final Set<Session> overdue = new HashSet<>();
     private int reads;
-    private long waitEndNanos = System.nanoTime() - WAIT_PAUSE_NANOS;
-    private long deadlineNanos;
 
     private record Failure(String reason, long atMillis) {}
 
@@ -65,6 +66,8 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
         final ApplicationImport source;
         final long leaderSinceMillis = signals.sinceMillis();
         final CompletableFuture<Void> firstRead = new CompletableFuture<>();
+        // Completes with the first read, or before it if Prometheus is slow.
+        final CompletableFuture<Void> prepared = new CompletableFuture<>();
         volatile boolean isOver;
         boolean isReading;
         long untilMillis;
@@ -73,6 +76,7 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
         long gapEndMillis;
         String failure = SLOW;
         String gapReason = SLOW;
+        String loggedFailure = "";
 
         @Nullable MetricCoverage coverage;
 
@@ -83,6 +87,17 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
 
         boolean isInGap(long nowMillis) {
             return coverage == null || nowMillis - succeededMillis > Math.max(GAP_MILLIS_MIN, steps.times(GAP_STEPS));
+        }
+
+        void endFirstRead() {
+            firstRead.complete(null);
+            prepared.complete(null);
+        }
+
+        void logFailure(String reason) {
+            if (!reason.equals(loggedFailure))
+                LOG.warn("event=prometheus-import-failed application={} reason=\"{}\"", scope, reason);
+            loggedFailure = reason;
         }
 
         boolean isDue(long nowMillis) {
@@ -105,20 +120,19 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
 
     @Override
     public boolean follow(SignalScope scope, long nowMillis) {
-        return open(scope, nowMillis).isDone();
+        return open(scope, nowMillis).map(each -> each.firstRead.isDone()).orElse(true);
     }
 
-    private synchronized CompletableFuture<Void> open(SignalScope scope, long nowMillis) {
+    private synchronized Optional<Session> open(SignalScope scope, long nowMillis) {
         Session session = findSession(scope);
         if (session == null) {
-            if (!covers(scope, nowMillis) || signals.listNames(scope).isEmpty())
-                return CompletableFuture.completedFuture(null);
+            if (!covers(scope, nowMillis) || signals.listNames(scope).isEmpty()) return Optional.empty();
             session = new Session(scope);
             sessions.put(scope, session);
         }
         session.untilMillis = nowMillis + Math.max(GAP_MILLIS_MIN, steps.times(FOLLOWED_STEPS));
         if (session.startedMillis == 0) startDueReads();
-        return session.firstRead;
+        return Optional.of(session);
     }
 
     /** Returns null also if the application has begun to send its own metrics, or if the leader has changed. */
@@ -133,27 +147,32 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
     private void end(Session session) {
         session.isOver = true;
         sessions.remove(session.scope);
-        session.firstRead.complete(null);
+        session.endFirstRead();
         signals.endImport(session.scope, clock.millis());
     }
 
     @Override
-    public void prepare(Collection<SignalScope> scopes, long nowMillis) {
-        CompletableFuture<Void> all = CompletableFuture.allOf(
-                scopes.stream().map(each -> open(each, nowMillis)).toArray(CompletableFuture[]::new));
-        long nanos = all.isDone() ? 0 : allowWait();
-        if (nanos <= 0) return;
-        all.completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS).join();
-        synchronized (this) {
-            waitEndNanos = System.nanoTime();
-        }
+    public synchronized CompletableFuture<Void> prepare(Collection<SignalScope> scopes, long nowMillis) {
+        List<Session> needed =
+                scopes.stream().flatMap(each -> open(each, nowMillis).stream()).toList();
+        releaseQueued();
+        // One write asks several times, at last for more applications, and must wait for a slow Prometheus only once.
+        if (needed.stream().anyMatch(overdue::contains) && needed.stream().allMatch(each -> each.isInGap(nowMillis)))
+            return CompletableFuture.completedFuture(null);
+        return CompletableFuture.allOf(
+                needed.stream().map(each -> each.prepared).toArray(CompletableFuture[]::new));
     }
 
-    /** One write asks several times, so a wait that follows another one shares its deadline. */
-    private synchronized long allowWait() {
-        long now = System.nanoTime();
-        if (now - waitEndNanos >= WAIT_PAUSE_NANOS) deadlineNanos = now + WAIT_NANOS;
-        return deadlineNanos - now;
+    private synchronized void noteOverdue(Session session) {
+        if (!session.isReading) return;
+        overdue.add(session);
+        if (session.prepared.complete(null)) session.logFailure(SLOW);
+        releaseQueued();
+    }
+
+    /** Nobody waits for a read that is queued behind slow ones only. */
+    private void releaseQueued() {
+        if (overdue.size() == READS_MAX) List.copyOf(sessions.values()).forEach(each -> each.prepared.complete(null));
     }
 
     /** Starts the reads that are due, and does not wait for them. Call it about once a second. */
@@ -186,8 +205,9 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
 
     private void read(Session session, long nowMillis) {
         boolean replays = session.isInGap(nowMillis);
+        ResponseBudget budget = new ResponseBudget(RESPONSE_BUDGET, () -> noteOverdue(session));
         var unused = CompletableFuture.completedFuture(session.source)
-                .thenComposeAsync(source -> source.read(replays, nowMillis), workers)
+                .thenComposeAsync(source -> source.read(replays, budget, nowMillis), workers)
                 .whenComplete((coverage, failure) -> finish(session, coverage, failure));
     }
 
@@ -203,17 +223,20 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
             session.coverage = coverage;
             session.succeededMillis = now;
             session.failure = SLOW;
+            session.loggedFailure = "";
             failures.remove(server);
         } else if (Problems.unwrap(failure) instanceof AttuneException known) {
             session.failure = String.valueOf(known.getMessage());
+            session.logFailure(session.failure);
             if (known.code() == ErrorCode.UNAVAILABLE) failures.put(server, new Failure(session.failure, now));
         } else {
             LOG.warn("event=prometheus-import-failed application={}", session.scope, failure);
             session.failure = "the result of Prometheus could not be read";
         }
         session.isReading = false;
+        overdue.remove(session);
         reads--;
-        session.firstRead.complete(null);
+        session.endFirstRead();
         startDueReads();
     }
 

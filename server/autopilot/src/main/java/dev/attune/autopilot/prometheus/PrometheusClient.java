@@ -110,12 +110,13 @@ public final class PrometheusClient {
      *
      * @param workers parses the result, and completes the future
      */
-    public CompletableFuture<List<RawSeries>> select(String environment, String text, long atMillis, Executor workers) {
+    public CompletableFuture<List<RawSeries>> select(
+            String environment, String text, long atMillis, ResponseBudget budget, Executor workers) {
         PrometheusServer server = findServer(environment).orElseThrow();
         Reservation held = selecting.reservation();
-        return http().sendAsync(
-                        createQuery(server, text, atMillis),
-                        head -> new BoundedText(SERIES_BYTES_MAX, TIMEOUT, held::tryResize))
+        return budget.count(http().sendAsync(
+                                createQuery(server, text, atMillis),
+                                head -> new BoundedText(SERIES_BYTES_MAX, TIMEOUT, held::tryResize)))
                 .handleAsync(
                         (response, failure) -> {
                             try (held) {

@@ -14,7 +14,6 @@ import dev.attune.signals.series.SignalStore.Plausible;
 import dev.attune.signals.series.SignalStore.Room;
 import dev.attune.signals.series.Steps;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -238,12 +237,7 @@ public final class LeaderSignalStore {
         return imports;
     }
 
-    /** Imports the metrics of those applications that send none. Blocks for less than two seconds. */
-    public void prepare(Collection<SignalScope> scopes, long nowMillis) {
-        imports.prepare(scopes, nowMillis);
-    }
-
-    /** Returns which instances have metrics. Call {@link #prepare} first. */
+    /** Returns which instances have metrics. Call {@link MetricImport#prepare} first. */
     public MetricCoverage readCoverage(SignalScope scope, long nowMillis) {
         return imports.readCoverage(scope)
                 .orElseGet(() -> application(scope).readCoverage(roster.connected(scope), nowMillis));

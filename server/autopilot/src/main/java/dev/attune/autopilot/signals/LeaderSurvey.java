@@ -36,8 +36,8 @@ public final class LeaderSurvey implements TrafficSurvey {
     public LeaderSurvey(SignalNode node) {
         this.node = node;
         this.traffic = new LeaderTraffic(node.signals());
-        node.answer(ASK, (scope, asked) -> respond(scope, asked.path(ALL).asBoolean()));
-        node.answer(ASK_INCIDENTS, (scope, asked) -> listIncidents(scope.environment(), asked.path(APPLICATIONS)));
+        node.answer(ASK, this::listSurveyed, (scope, asked) -> respond(listSurveyed(scope, asked)));
+        node.answer(ASK_INCIDENTS, LeaderSurvey::listNamed, (scope, asked) -> listIncidents(listNamed(scope, asked)));
     }
 
     @Override
@@ -86,30 +86,35 @@ public final class LeaderSurvey implements TrafficSurvey {
         return found;
     }
 
-    private ObjectNode listIncidents(String environment, JsonNode names) {
+    private static List<SignalScope> listNamed(SignalScope scope, JsonNode asked) {
+        List<SignalScope> scopes = new ArrayList<>();
+        asked.path(APPLICATIONS).forEach(each -> scopes.add(new SignalScope(scope.environment(), each.asText())));
+        return scopes;
+    }
+
+    private ObjectNode listIncidents(List<SignalScope> scopes) {
         long now = node.clock().millis();
         ObjectNode response = Json.object();
         ObjectNode applications = response.putObject(APPLICATIONS);
-        List<SignalScope> scopes = new ArrayList<>();
-        names.forEach(each -> scopes.add(new SignalScope(environment, each.asText())));
-        node.signals().prepare(scopes, now);
-        for (JsonNode name : names)
-            traffic.read(new InstanceScope(environment, name.asText()), now, IncidentRule::find)
+        for (SignalScope each : scopes)
+            traffic.read(new InstanceScope(each.environment(), each.application()), now, IncidentRule::find)
                     .ifPresent(found -> applications.putPOJO(
-                            name.asText(), new Failure(found.harm().describe(), found.isOnOneInstance())));
+                            each.application(), new Failure(found.harm().describe(), found.isOnOneInstance())));
         return response;
     }
 
-    private ObjectNode respond(SignalScope wanted, boolean all) {
+    private List<SignalScope> listSurveyed(SignalScope wanted, JsonNode asked) {
+        if (!asked.path(ALL).asBoolean()) return List.of(wanted);
+        return node.signals().listConnected().stream()
+                .filter(each -> each.environment().equals(wanted.environment()))
+                .toList();
+    }
+
+    private ObjectNode respond(List<SignalScope> scopes) {
         long now = node.clock().millis();
         ObjectNode response =
                 Json.object().put("complete", traffic.sinceMillis() <= now - steps().times(HISTORY_STEPS));
         ObjectNode applications = response.putObject(APPLICATIONS);
-        List<SignalScope> scopes = (all ? node.signals().listConnected() : List.of(wanted))
-                .stream()
-                        .filter(each -> each.environment().equals(wanted.environment()))
-                        .toList();
-        node.signals().prepare(scopes, now);
         scopes.forEach(each -> applications.putPOJO(each.application(), describe(each)));
         return response;
     }

@@ -2,6 +2,7 @@ package dev.attune.autopilot.signals;
 
 import java.util.Collection;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Reads the metrics of applications that send none into the leader's store, for as long as somebody needs them. Thread-safe. */
 public interface MetricImport {
@@ -18,8 +19,13 @@ public interface MetricImport {
         return true;
     }
 
-    /** Like {@link #follow}, but waits for the past of the applications, for less than two seconds in all. */
-    default void prepare(Collection<SignalScope> scopes, long nowMillis) {}
+    /**
+     * Like {@link #follow}, but returns a future that completes when the past of the applications is there, or when Prometheus has failed or been
+     * slow. It may complete under a lock, so continue on an executor. The import needs the shared workers, so none of them may wait for it.
+     */
+    default CompletableFuture<Void> prepare(Collection<SignalScope> scopes, long nowMillis) {
+        return CompletableFuture.completedFuture(null);
+    }
 
     /** Returns empty if the application's metrics are not being imported. */
     default Optional<MetricCoverage> readCoverage(SignalScope scope) {

@@ -44,6 +44,7 @@ public final class SignalNode {
     // A waiting query retains its request, also after the client has disconnected.
     private static final int QUERY_BYTES = 8 << 10;
     private static final int ALMOST_IDLE_DIVISOR = 8;
+    private static final int LOADING_RESPONSES_MAX = 10;
 
     private final Dependencies dependencies;
     private final SignalPeers peers;
@@ -270,8 +271,7 @@ public final class SignalNode {
     private <T> CompletableFuture<T> admitted(long bytes, Supplier<CompletableFuture<T>> work) {
         if (!tryReserve(bytes)) {
             signals.noteRefusedReport(dependencies.clock().millis());
-            return CompletableFuture.failedFuture(
-                    new AttuneException(ErrorCode.OVERLOADED, "Too many signals are in progress at this node."));
+            return refuse();
         }
         try {
             return work.get().whenComplete((done, failure) -> addPending(-bytes));
@@ -279,6 +279,11 @@ public final class SignalNode {
             addPending(-bytes);
             throw e;
         }
+    }
+
+    private static <T> CompletableFuture<T> refuse() {
+        return CompletableFuture.failedFuture(
+                new AttuneException(ErrorCode.OVERLOADED, "Too many signals are in progress at this node."));
     }
 
     private synchronized boolean tryReserve(long bytes) {
@@ -299,10 +304,33 @@ public final class SignalNode {
         answers.add(kind, answer);
     }
 
+    /** Names the applications whose metrics a query reads, so that they are imported first if they send none. */
+    public interface ImportNeed {
+        List<SignalScope> list(SignalScope scope, JsonNode asked);
+    }
+
+    /** Registers a handler that runs when the metrics that it needs have been imported. */
+    public void answer(String kind, ImportNeed need, BiFunction<SignalScope, JsonNode, ObjectNode> answer) {
+        answers.addNeed(kind, need);
+        answers.add(kind, answer);
+    }
+
     /**
      * Runs a query on the leader. It is a JSON object with {@code ask}, {@code environment} and {@code application}.
      */
     public CompletableFuture<Bytes> ask(Bytes question) {
+        return askUntilLoaded(question, LOADING_RESPONSES_MAX);
+    }
+
+    private CompletableFuture<Bytes> askUntilLoaded(Bytes question, int attempts) {
+        if (attempts == 0) return refuse();
+        return askLeader(question)
+                .thenCompose(response -> response.equals(SignalQueryHandler.LOADING)
+                        ? askUntilLoaded(question, attempts - 1)
+                        : CompletableFuture.completedFuture(response));
+    }
+
+    private CompletableFuture<Bytes> askLeader(Bytes question) {
         LogStatus status = dependencies.status().get();
         if (status.isLeader()) {
             poll();
@@ -312,8 +340,9 @@ public final class SignalNode {
     }
 
     private CompletableFuture<Bytes> queryHere(Bytes query) {
-        return holdQuery(
-                query, () -> CompletableFuture.supplyAsync(() -> answers.apply(query), dependencies.workers()));
+        Executor workers = dependencies.workers();
+        return holdQuery(query, () -> CompletableFuture.completedFuture(query)
+                .thenComposeAsync(asked -> answers.respond(asked, workers), workers));
     }
 
     private CompletableFuture<Bytes> holdQuery(Bytes query, Supplier<CompletableFuture<Bytes>> work) {

@@ -35,14 +35,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Handles metric queries on the leader. Thread-safe. */
-final class SignalQueryHandler implements Function<Bytes, Bytes> {
+final class SignalQueryHandler {
+    /** The response while the metrics that a query needs are still being imported. The caller asks again. */
+    static final Bytes LOADING = Json.write(Json.object().put("loading", true));
+
+    // Below the timeout of a call between nodes.
+    private static final long LOADING_SECONDS = 3;
     private static final long TILE_MILLIS = 3_600_000;
     private static final int POINTS_MAX = 720;
     private static final int SHOWN_MAX = 2_000;
@@ -52,17 +59,30 @@ final class SignalQueryHandler implements Function<Bytes, Bytes> {
     private final SignalNode node;
     private final LeaderSignalStore signals;
     private final Map<String, BiFunction<SignalScope, JsonNode, ObjectNode>> others = new ConcurrentHashMap<>();
+    private final Map<String, SignalNode.ImportNeed> needs = new ConcurrentHashMap<>();
 
     SignalQueryHandler(SignalNode node) {
         this.node = node;
         this.signals = node.signals();
     }
 
-    @Override
-    public Bytes apply(Bytes question) {
+    /** Responds to a query. Call it on one of the workers; none of them is occupied while an import is awaited. */
+    CompletableFuture<Bytes> respond(Bytes question, Executor workers) {
         JsonNode asked = Json.tree(question);
         SignalScope scope = new SignalScope(
                 asked.path("environment").asText(), asked.path("application").asText());
+        SignalNode.ImportNeed need = needs.get(asked.path("ask").asText());
+        CompletableFuture<Void> imported = need == null
+                ? CompletableFuture.completedFuture(null)
+                : signals.imports()
+                        .prepare(need.list(scope, asked), node.clock().millis());
+        if (imported.isDone()) return CompletableFuture.completedFuture(respond(scope, asked));
+        return imported.thenApply(done -> true)
+                .completeOnTimeout(false, LOADING_SECONDS, TimeUnit.SECONDS)
+                .thenApplyAsync(isImported -> isImported ? respond(scope, asked) : LOADING, workers);
+    }
+
+    private Bytes respond(SignalScope scope, JsonNode asked) {
         Object answer =
                 switch (asked.path("ask").asText()) {
                     case "list" -> list(scope);
@@ -97,6 +117,10 @@ final class SignalQueryHandler implements Function<Bytes, Bytes> {
     /** Registers the handler of another kind of query. */
     void add(String kind, BiFunction<SignalScope, JsonNode, ObjectNode> answer) {
         others.put(kind, answer);
+    }
+
+    void addNeed(String kind, SignalNode.ImportNeed need) {
+        needs.put(kind, need);
     }
 
     private ObjectNode other(SignalScope scope, JsonNode asked) {

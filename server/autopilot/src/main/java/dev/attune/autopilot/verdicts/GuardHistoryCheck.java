@@ -54,7 +54,10 @@ public final class GuardHistoryCheck implements GuardCheck {
         this.guards = guards;
         this.times = times;
         this.clock = clock;
-        node.answer(ASK, (scope, asked) -> answer(scope, asked.path(ASK).asText()));
+        node.answer(
+                ASK,
+                this::listImported,
+                (scope, asked) -> answer(scope, asked.path(ASK).asText()));
     }
 
     @Override
@@ -86,12 +89,15 @@ public final class GuardHistoryCheck implements GuardCheck {
                             + " s. Default, counting and PromQL guards need no history.");
     }
 
+    private List<SignalScope> listImported(SignalScope scope, JsonNode asked) {
+        boolean judgesWork = guards.read(asked.path(ASK).asText()).stream().anyMatch(GuardSpec.Http.class::isInstance);
+        return judgesWork ? List.of(scope) : List.of();
+    }
+
     private ObjectNode answer(SignalScope scope, String text) {
         List<GuardSpec> specs = guards.read(text);
         long now = clock.millis();
         node.signals().want(scope, "guards/" + text.hashCode(), Guards.selectors(specs), now + KEPT_MILLIS);
-        if (specs.stream().anyMatch(GuardSpec.Http.class::isInstance))
-            node.signals().prepare(List.of(scope), now);
         Disturbances disturbances = times.findDisturbances(scope, 0);
         boolean hasOtherWork = new LeaderTraffic(node.signals())
                 .read(new InstanceScope(scope.environment(), scope.application()), now, TrafficLog::hasOtherWork);

@@ -48,6 +48,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Wires metric ingestion and its two consumers: guarded rollouts and tuning. */
@@ -103,10 +104,14 @@ final class AutopilotWiring implements Autopilot {
             }
 
             @Override
-            public Set<String> listMatched(InstanceScope application) {
+            public CompletableFuture<Set<String>> listMatched(InstanceScope application) {
                 SignalScope scope = new SignalScope(application.environment(), application.application());
-                signals.signals().prepare(Set.of(scope), clock.millis());
-                return signals.signals().readCoverage(scope, clock.millis()).matched();
+                return imports.prepare(Set.of(scope), clock.millis())
+                        .thenApplyAsync(
+                                done -> signals.signals()
+                                        .readCoverage(scope, clock.millis())
+                                        .matched(),
+                                host.workers());
             }
         };
     }

@@ -121,10 +121,22 @@ final class PrometheusImportTest {
     }
 
     @Test
-    void slowPrometheus_isNotWaitedFor_butReadLater() throws IOException {
-        try (ScrapedFleet fleet = new ScrapedFleet(15, 0)) {
+    void slowPrometheus_isNotWaitedFor_butABusyLeaderIs() throws IOException {
+        try (ScrapedFleet fleet = new ScrapedFleet(15, 0);
+                ScrapedFleet busy = new ScrapedFleet(15, 0)) {
+            busy.otherWork = new CompletableFuture<>();
+            CompletableFuture<Void> prepared = busy.imports.prepare(List.of(BILLING), busy.nowMillis());
             fleet.delay = new CompletableFuture<>();
-            fleet.store.prepare(List.of(BILLING), fleet.nowMillis());
+            fleet.imports.prepare(List.of(BILLING), fleet.nowMillis()).join();
+
+            assertThat(prepared).isNotDone();
+            busy.otherWork.complete(null);
+            prepared.join();
+            assertThat(busy.store.readCoverage(BILLING, busy.nowMillis()).matched())
+                    .hasSize(3);
+
+            assertThat(fleet.imports.prepare(List.of(BILLING), fleet.nowMillis()))
+                    .isDone();
             assertThat(fleet.imports.follow(BILLING, fleet.nowMillis())).isFalse();
             assertThat(fleet.store.readCoverage(BILLING, fleet.nowMillis()).outage())
                     .isEqualTo("Prometheus has not responded in time");

@@ -49,6 +49,9 @@ public final class ScrapedFleet implements AutoCloseable {
     /** Responses wait for this. */
     volatile CompletableFuture<Void> delay = CompletableFuture.completedFuture(null);
 
+    /** The leader's workers are busy until this completes. */
+    volatile CompletableFuture<Void> otherWork = CompletableFuture.completedFuture(null);
+
     private final AtomicLong nowMillis = new AtomicLong(1_700_000_400_000L);
     private final int scrapeSeconds;
     private final Random random;
@@ -115,9 +118,13 @@ public final class ScrapedFleet implements AutoCloseable {
                         .map(each -> new Sender(each.id, each.address, Map.of(), Map.of()))
                         .toList(),
                 nowMillis());
-        imports = new PrometheusImport(store, client, Runnable::run, new VirtualClock());
+        imports = new PrometheusImport(store, client, this::runOnWorker, new VirtualClock());
         store.importWith(imports);
         pass(900 + random.nextInt(60));
+    }
+
+    private void runOnWorker(Runnable task) {
+        var unused = otherWork.thenRun(task);
     }
 
     public long nowMillis() {

@@ -7,6 +7,7 @@ import dev.attune.access.Verb;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.Membership;
+import dev.attune.http.Json;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
 import dev.attune.services.audit.Audit;
@@ -18,6 +19,7 @@ import dev.attune.services.keyspace.StoreKeyspace;
 import dev.attune.signals.series.Steps;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +30,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +39,8 @@ import org.junit.jupiter.api.Test;
 final class SignalRightsTest {
     private static final SignalScope ORDERS = new SignalScope("prod", "orders");
     private static final MemberId SELF = new MemberId("n1");
+    private static final LogStatus LEADING =
+            new LogStatus(SELF, LogStatus.Role.LEADER, Optional.of(SELF), 1, 1, 0, 0, 0, Membership.voters(SELF));
 
     private final StoreKeyspace store = new StoreKeyspace();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
@@ -77,10 +82,7 @@ final class SignalRightsTest {
     void waitingBatchesAndQueries_countInTheMemoryBudget() {
         Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
         MemoryBudget memory = new MemoryBudget(() -> 64 << 20);
-        SignalNode node = createNode(
-                new LogStatus(SELF, LogStatus.Role.LEADER, Optional.of(SELF), 1, 1, 0, 0, 0, Membership.voters(SELF)),
-                tasks::add,
-                memory);
+        SignalNode node = createNode(LEADING, tasks::add, memory);
 
         var batch = node.take(List.of(), 3 << 20);
         var query = node.ask(Bytes.utf8("{\"ask\":\"list\",\"environment\":\"e\",\"application\":\"a\"}"));
@@ -93,6 +95,41 @@ final class SignalRightsTest {
         while (!tasks.isEmpty()) tasks.remove().run();
         assertThat(CompletableFuture.allOf(batch, query)).isCompleted();
         assertThat(memory.requests().used()).isZero();
+    }
+
+    @Test
+    void surveys_occupyNoWorkerWhileTheImportNeedsOne() {
+        Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+        SignalNode node = createNode(LEADING, tasks::add, MemoryBudget.ofHeap());
+        CompletableFuture<Void> imported = new CompletableFuture<>();
+        node.signals().importWith(new MetricImport() {
+            @Override
+            public CompletableFuture<Void> prepare(Collection<SignalScope> scopes, long nowMillis) {
+                return imported;
+            }
+        });
+        var unused = new LeaderSurvey(node);
+
+        var survey = node.ask(Bytes.utf8("{\"ask\":\"survey\",\"environment\":\"e\",\"application\":\"a\"}"));
+        while (!tasks.isEmpty()) tasks.remove().run();
+        assertThat(survey).isNotDone();
+
+        imported.complete(null);
+        while (!tasks.isEmpty()) tasks.remove().run();
+        assertThat(Json.tree(survey.join()).path("applications").has("a")).isTrue();
+    }
+
+    @Test
+    void query_isRepeatedWhileTheLeaderIsLoading() {
+        SignalNode node = createNode(LEADING, Runnable::run, MemoryBudget.ofHeap());
+        AtomicInteger asked = new AtomicInteger();
+        node.answer("test", (scope, query) -> Json.object().put("loading", asked.incrementAndGet() < 3));
+
+        Bytes response = node.ask(Bytes.utf8("{\"ask\":\"test\",\"environment\":\"e\",\"application\":\"a\"}"))
+                .join();
+
+        assertThat(response).isNotEqualTo(SignalQueryHandler.LOADING);
+        assertThat(asked).hasValue(3);
     }
 
     private SignalNode createNode(LogStatus status, Executor workers, MemoryBudget memory) {

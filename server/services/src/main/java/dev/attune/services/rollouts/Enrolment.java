@@ -24,12 +24,14 @@ import dev.attune.services.instances.InstanceQuery;
 import dev.attune.services.instances.InstanceQuery.IdLists;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -100,18 +102,21 @@ final class Enrolment {
         if (!isGuarded(record)
                 || parts.stream().allMatch(each -> each.result().listening().isEmpty()))
             return CompletableFuture.completedFuture(Set.of());
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    Set<InstanceRef> selected = new TreeSet<>();
-                    ConnectedReaders.of(parts).forEach((application, readers) -> {
-                        if (readers.needsListeners())
-                            readers.selectListeners(
-                                            measured.listMatched(new InstanceScope(record.environment(), application)))
-                                    .forEach(id -> selected.add(new InstanceRef(application, id)));
-                    });
-                    return selected;
-                },
-                workers);
+        return CompletableFuture.supplyAsync(() -> ConnectedReaders.of(parts), workers)
+                .thenCompose(readers -> selectMatched(record.environment(), readers));
+    }
+
+    private CompletableFuture<Set<InstanceRef>> selectMatched(String environment, Map<String, ConnectedReaders> all) {
+        Set<InstanceRef> selected = new ConcurrentSkipListSet<>();
+        List<CompletableFuture<Void>> selections = new ArrayList<>();
+        all.forEach((application, readers) -> {
+            if (readers.needsListeners())
+                selections.add(measured.listMatched(new InstanceScope(environment, application))
+                        .thenAccept(matched -> readers.selectListeners(matched)
+                                .forEach(id -> selected.add(new InstanceRef(application, id)))));
+        });
+        return CompletableFuture.allOf(selections.toArray(CompletableFuture[]::new))
+                .thenApply(done -> new TreeSet<>(selected));
     }
 
     private static boolean isGuarded(RolloutRecord record) {

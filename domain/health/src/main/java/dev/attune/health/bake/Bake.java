@@ -122,7 +122,7 @@ public final class Bake {
 
     /** Returns whether harm is too old to be reported. What is not an error may be meant, as a redirect can be, and ends sooner. */
     public static boolean isExpired(Harm harm, long ageSteps) {
-        boolean isError = harm.symptom().compareTo(Symptom.FAILS) <= 0;
+        boolean isError = harm.symptom().compareTo(Symptom.FAILS) <= 0 && !harm.mayBeRetries();
         return ageSteps > (isError ? DAY_STEPS : TrafficLog.HOUR_STEPS);
     }
 
@@ -370,7 +370,8 @@ public final class Bake {
                 harm.symptom() == Symptom.DIES,
                 clearsEarlier(harm, reaction),
                 RecoveryRule.isWidespread(harm, steps));
-        SortedSet<Long> suspects = new TreeSet<>(finding == null ? List.of() : finding.suspects);
+        SortedSet<Long> suspects =
+                new TreeSet<>(finding == null || finding.harm.mayBeRetries() ? List.of() : finding.suspects);
         // The report of deaths names the write itself.
         boolean suspectsSteps =
                 harm.symptom() != Symptom.DIES && !recent.tuningSteps().isEmpty();

@@ -14,6 +14,7 @@ import java.util.Locale;
  * @param count the requests, lines or instances that the figures come from
  * @param sure whether it affects most of the application, and is clear after one minute
  * @param kind the work that is harmed
+ * @param mayBeRetries whether failures were added while no successes were clearly lost, as by a poison message. That is never undone
  */
 public record Harm(
         Symptom symptom,
@@ -23,11 +24,25 @@ public record Harm(
         double after,
         long count,
         boolean sure,
-        WorkKind kind) {
+        WorkKind kind,
+        boolean mayBeRetries) {
     private static final int NAMES_SHOWN = 3;
 
     public Harm {
         instances = List.copyOf(instances);
+    }
+
+    /** Creates harm that retries cannot explain. */
+    public Harm(
+            Symptom symptom,
+            String subject,
+            List<String> instances,
+            double before,
+            double after,
+            long count,
+            boolean sure,
+            WorkKind kind) {
+        this(symptom, subject, instances, before, after, count, sure, kind, false);
     }
 
     /** Creates harm to requests, or to the application as a whole. */
@@ -56,7 +71,7 @@ public record Harm(
     /** Returns whether it is of a kind for an automatic undo. 4xx responses and redirects must be sure, because clients cause waves of them. */
     boolean isUndoable() {
         return switch (symptom) {
-            case FAILS, ABANDONED, SILENT, SLOWS -> instances.isEmpty() && !mayBeIdleness();
+            case FAILS, ABANDONED, SILENT, SLOWS -> instances.isEmpty() && !mayBeHarmless();
             case DIES, UNREADY, REJECTS, REDIRECTS -> sure;
             case NEW_ERROR -> false;
         };
@@ -67,14 +82,23 @@ public record Harm(
         return symptom == Symptom.SILENT && kind != WorkKind.REQUESTS;
     }
 
+    /** Returns whether an empty queue or a poison message would look the same. */
+    public boolean mayBeHarmless() {
+        return mayBeIdleness() || mayBeRetries;
+    }
+
     Harm limitTo(List<String> names) {
-        return new Harm(symptom, subject, names, before, after, count, false, kind);
+        return new Harm(symptom, subject, names, before, after, count, false, kind, mayBeRetries);
     }
 
     /** Returns the harm in words, with its figures. It quotes no log line, because that may contain a value. */
     public String describe() {
         String figures =
                 kind == WorkKind.REQUESTS || symptom == Symptom.SLOWS ? describeRequests() : describeOtherWork();
+        if (mayBeRetries)
+            figures += kind == WorkKind.MESSAGES
+                    ? ", but this may be one message that is being retried"
+                    : ", but this may be one operation that is being retried";
         return instances.isEmpty() ? figures : "on " + describeInstances() + ", " + figures;
     }
 

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * Finds harm to one kind of work other than HTTP requests, on the whole application or on its canaries.
  *
  * <p>A message counts as often as it is tried, so one poison message can be most of the work, and can move to a canary with its partition.
- * Failures of such work therefore count only if the application has more of them than before.
+ * Failures of such work therefore count only if the application has more of them than before. Unless successes are lost too, they
+ * {@linkplain Harm#mayBeRetries may be retries}.
  */
 public final class OtherWorkRule {
     private static final int SURE_STEPS = 6;
@@ -33,6 +34,8 @@ public final class OtherWorkRule {
     private static final double REFUSED_RISE = 0.8;
     private static final double CANARY_RISE = 0.05;
     private static final double LASTING_GROWTH = 4;
+    private static final double LOST_SHARE_MIN = 0.25;
+    private static final double LOST_DEVIATIONS_MIN = 3;
     private static final double SLOWER_FACTOR = 3;
     private static final double SLOWER_SECONDS = 0.05;
 
@@ -73,6 +76,7 @@ public final class OtherWorkRule {
                 .flatMap(rule -> rule.find().or(rule::findStop).stream())
                 .filter(each -> !isExcused.test(each.harm()))
                 .min(Comparator.comparing((Found each) -> !each.harm().sure())
+                        .thenComparing(each -> each.harm().mayBeRetries())
                         .thenComparing(each -> each.harm().symptom()));
     }
 
@@ -82,6 +86,7 @@ public final class OtherWorkRule {
         return listRules(reference, steps)
                 .flatMap(rule ->
                         rule.findOnOperations(each -> rule.findLoss(Symptom.FAILS, each, INCIDENT_STEPS)).stream())
+                .filter(each -> !each.harm().mayBeRetries())
                 .filter(each -> !each.harm().kind().isRetried()
                         || now.select(each.harm().kind())
                                         .get(each.harm().subject())
@@ -97,10 +102,19 @@ public final class OtherWorkRule {
 
     /** Returns harm that has lasted for two minutes, or for one if most of the work is lost. */
     public Optional<Found> find() {
-        return Stream.of(Symptom.FAILS, Symptom.REJECTS, Symptom.ABANDONED)
-                .flatMap(symptom -> findOnOperations(each -> findLoss(symptom, each, SURE_STEPS)).stream())
-                .findFirst()
-                .or(() -> findLasting(HarmRule.LASTING_STEPS));
+        Stream<Found> losses = Stream.of(Symptom.FAILS, Symptom.REJECTS, Symptom.ABANDONED)
+                .flatMap(symptom -> findOnOperations(each -> findLoss(symptom, each, SURE_STEPS)).stream());
+        return preferClear(Stream.concat(losses, findLasting(HarmRule.LASTING_STEPS).stream())
+                        .toList())
+                .stream()
+                .findFirst();
+    }
+
+    /** A poison message must not hide other harm. */
+    private static List<Found> preferClear(List<Found> found) {
+        List<Found> clear =
+                found.stream().filter(each -> !each.harm().mayBeRetries()).toList();
+        return clear.isEmpty() ? found : clear;
     }
 
     /** Returns a sign of harm that needs more time to be confirmed. */
@@ -116,15 +130,19 @@ public final class OtherWorkRule {
 
     /** Names the operation if the harm is limited to one. */
     private Optional<Found> findOnOperations(Function<String, Optional<Found>> rule) {
-        List<Found> single = own.stream()
+        List<Found> single = preferClear(own.stream()
                 .flatMap(each -> each.operations().names().stream())
                 .distinct()
                 .filter(each -> !each.equals(Period.UNMATCHED))
                 .flatMap(each -> rule.apply(each).stream())
-                .toList();
+                .toList());
         Optional<Found> largest =
                 single.stream().max(Comparator.comparingLong(each -> each.harm().count()));
-        return single.size() == 1 ? largest : rule.apply(Period.ALL).or(() -> largest);
+        if (single.size() == 1) return largest;
+        return preferClear(Stream.concat(rule.apply(Period.ALL).stream(), largest.stream())
+                        .toList())
+                .stream()
+                .findFirst();
     }
 
     private Optional<Window> findWindow(String operation, int stepsMin, double eventsMin, Symptom symptom) {
@@ -179,7 +197,7 @@ public final class OtherWorkRule {
     private Optional<Found> findNoSuccess(String operation) {
         Figures figures = new Figures(operation, Math.min(own.size(), SURE_STEPS));
         return figures.now.done() == 0 && figures.now.errors() >= RUNS_MIN && figures.areFailuresNew(1)
-                ? Optional.of(new Found(figures.toHarm(Symptom.FAILS, false), figures.steps))
+                ? Optional.of(new Found(figures.toHarm(Symptom.FAILS, false, false), figures.steps))
                 : Optional.empty();
     }
 
@@ -286,6 +304,34 @@ public final class OtherWorkRule {
             return expected * (share > 0 ? share : Math.min(1, canaries.size() * before.steps() / before.exposure()));
         }
 
+        /** Returns whether retries of one message would explain the failures. */
+        private boolean mayBeRetries() {
+            if (!kind.isRetried()) return false;
+            // A poison message blocks its partition, which can be half of the work.
+            if (canaries.isEmpty() && now.done() > 0 && isOnlyOneFailing()) return true;
+            // Rare messages need longer than the window to be missed.
+            int failing = 0;
+            while (failing < own.size() && failsOnly(own.get(own.size() - 1 - failing))) failing++;
+            return !new Figures(operation, Math.max(steps, failing)).hasLostSuccesses();
+        }
+
+        private boolean failsOnly(Period step) {
+            return step.get(operation).done() == 0 && step.get(operation).errors() > 0;
+        }
+
+        private boolean isOnlyOneFailing() {
+            Period present = Period.sumNewest(all, steps);
+            return countFailing(present) == 1 && present.countServing() > 1;
+        }
+
+        /** The traffic may also have fallen. So most successes must be missing, or about as many as have failed. */
+        private boolean hasLostSuccesses() {
+            double expected = expectSuccesses();
+            double lost = expected - now.done();
+            return lost >= LOST_DEVIATIONS_MIN * Math.sqrt(expected)
+                    && (lost > MOST * expected || (lost >= LOST_SHARE_MIN * expected && 2 * lost >= now.errors()));
+        }
+
         boolean outgrowsUsualFailures() {
             return now.errors() > LASTING_GROWTH * Symptom.FAILS.measureShare(usual) * now.all()
                     || 2 * now.done() < now.errors() / ATTEMPTS;
@@ -342,11 +388,13 @@ public final class OtherWorkRule {
         }
 
         Found report(Symptom symptom, Window window, Predicate<Work> isHarm, boolean sure) {
+            boolean mayBeRetries = symptom == Symptom.FAILS && mayBeRetries();
             return new Found(
-                    toHarm(symptom, sure), window.countStepsSinceOnset(step -> isHarm.test(step.get(operation))));
+                    toHarm(symptom, sure && !mayBeRetries, mayBeRetries),
+                    window.countStepsSinceOnset(step -> isHarm.test(step.get(operation))));
         }
 
-        Harm toHarm(Symptom symptom, boolean sure) {
+        Harm toHarm(Symptom symptom, boolean sure, boolean mayBeRetries) {
             return new Harm(
                     symptom,
                     operation,
@@ -355,7 +403,8 @@ public final class OtherWorkRule {
                     symptom.measureShare(now),
                     Math.round(now.all()),
                     sure,
-                    kind);
+                    kind,
+                    mayBeRetries);
         }
     }
 }

@@ -84,7 +84,7 @@ public final class CanaryRule {
         return new HarmRule(reference, steps)
                 .find(log.errors())
                 .map(HarmRule.Found::harm)
-                .filter(each -> !each.mayBeIdleness());
+                .filter(each -> !each.mayBeHarmless());
     }
 
     /** Returns gross harm that the instances without the value have had in each of their last reports. */

@@ -59,7 +59,7 @@ public record OtherWorkGuard(List<Result> results, Optional<Harm> sharedHarm, bo
                 > 0;
         return new OtherWorkGuard(
                 results,
-                OtherWorkRule.findOnAll(before, steps).map(HarmRule.Found::harm).filter(each -> !each.mayBeIdleness()),
+                OtherWorkRule.findOnAll(before, steps).map(HarmRule.Found::harm).filter(each -> !each.mayBeHarmless()),
                 !hasRequests && (!results.isEmpty() || before.coversAnyKind()));
     }
 
@@ -67,7 +67,8 @@ public record OtherWorkGuard(List<Result> results, Optional<Harm> sharedHarm, bo
         Optional<Harm> harm = rule.find().map(HarmRule.Found::harm);
         Optional<Harm> sign = harm.or(rule::findSuspicion);
         Verdict verdict = harm.isPresent() ? Verdict.REGRESSION : sign.isPresent() ? Verdict.INCONCLUSIVE : Verdict.OK;
-        String reason = sign.map(each -> each.describe() + (harm.isPresent() ? "" : ", but this is not certain yet"))
+        String reason = sign.map(each -> each.describe()
+                        + (harm.isPresent() || each.mayBeRetries() ? "" : ", but this is not certain yet"))
                 .orElse(Math.round(work.done()) + " of " + Math.round(work.all()) + " " + kind.noun() + " succeeded");
         return new Result(
                 new GuardVerdict(kind.noun(), verdict, Double.NaN, Double.NaN, Double.NaN, Double.NaN, steps, reason),

@@ -48,9 +48,11 @@ final class WorkerLoad {
     private final int[] attemptsLeft;
     private final int eventFrom;
     private final int eventTo;
-    private final int poisonFrom;
     private final double retryRate;
     private final double strayShare;
+    private int poisonFrom;
+    private double brokenShare = 1;
+    private boolean retries = true;
     private double level = 1;
     private boolean isBusy;
 
@@ -84,12 +86,25 @@ final class WorkerLoad {
         return this;
     }
 
+    /** Sends one message that fails for ever. */
+    WorkerLoad poisonAt(int time) {
+        poisonFrom = time;
+        return this;
+    }
+
+    /** Lets a harmful value fail only a share of the messages, which are retried or else dropped. */
+    WorkerLoad failOnly(double share, boolean areRetried) {
+        brokenShare = share;
+        retries = areRetried;
+        return this;
+    }
+
     /** Returns the first instance that owns a partition. */
     int findConsumer() {
         return Arrays.stream(owners).min().orElseThrow();
     }
 
-    /** @param isBroken whether each instance has a value that fails all of its work */
+    /** @param isBroken whether each instance has a value that fails its work */
     void run(int time, boolean[] isBroken, Timers timers) {
         boolean isDuring = time >= eventFrom && time < eventTo && !(isBusy && event != Event.SHORT_OUTAGE);
         boolean rebalances = event == Event.REBALANCE || event == Event.OLD_POISON_AND_REBALANCE;
@@ -119,10 +134,14 @@ final class WorkerLoad {
             return;
         }
         if (library == Library.RABBIT && hasPoison) record(owner, false, drawCount(retryRate / instances), timers);
-        double failed = fails ? arrived : Math.min(arrived, drawCount(strayShare * arrived));
+        double failed = fails ? drawBroken(arrived) : Math.min(arrived, drawCount(strayShare * arrived));
+        // The first broken message blocks those after it.
+        if (library == Library.KAFKA && fails && retries && brokenShare < 1)
+            failed = Math.max(0, arrived - Math.floor(random.nextExponential() / -StrictMath.log(1 - brokenShare)));
         backlogs[partition] = 0;
         record(owner, true, arrived - failed, timers);
-        if (failed == 0) return;
+        if (!retries) record(owner, false, failed, timers);
+        if (failed == 0 || !retries) return;
         switch (library) {
             case KAFKA -> {
                 attemptsLeft[partition] = ATTEMPTS - 1;
@@ -132,6 +151,14 @@ final class WorkerLoad {
             case RABBIT -> record(owner, false, fails ? failed + drawCount(retryRate) : 3 * failed, timers);
             case GRPC, SCHEDULED -> record(owner, false, failed, timers);
         }
+    }
+
+    private double drawBroken(double arrived) {
+        return brokenShare == 1
+                ? arrived
+                : random.doubles((long) arrived)
+                        .filter(each -> each < brokenShare)
+                        .count();
     }
 
     private void record(int instance, boolean succeeds, double count, Timers timers) {

@@ -12,6 +12,7 @@ import dev.attune.health.scenarios.WorkerLoad.Library;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +21,7 @@ final class WorkerScenariosTest {
     private static final int RUNS = Integer.getInteger("attune.runs", 80);
     private static final int HISTORY = 660;
     private static final int HOUR = 3_700;
+    private static final String RETRIES = ", but this may be one message that is being retried";
 
     private static WorkerLoad drawLoad(int seed) {
         int libraries = Library.values().length;
@@ -77,6 +79,100 @@ final class WorkerScenariosTest {
                 misses.add(seed + ", " + load + ": " + baked + " after " + worker.seconds() + " s\n");
         }
         assertThat(misses).isEmpty();
+    }
+
+    /** Draws consumers of Kafka or RabbitMQ whose messages arrive at an even rate. */
+    private static WorkerLoad drawConsumers(int seed) {
+        return new WorkerLoad(
+                seed % 2 == 0 ? Library.KAFKA : Library.RABBIT, Event.NOTHING, new SplittableRandom(seed).split());
+    }
+
+    /** Returns what is wrong with the reaction to a poison message after a harmless write. */
+    private static Optional<String> findOverreaction(SimulatedWorker worker) {
+        Bake bake = worker.release(false);
+        while (!bake.isOver() && worker.seconds() < 360) {
+            worker.check(bake);
+            Optional<String> report = bake.finding().map(each -> each.harm().describe());
+            if (bake.chooseUndo().write().isPresent()) return Optional.of("undone, " + report);
+            if (IncidentRule.find(worker.log()).isPresent()) return Optional.of("an incident, " + report);
+            if (report.filter(each -> !each.endsWith(RETRIES)).isPresent()) return report;
+        }
+        return Optional.empty();
+    }
+
+    @Test
+    void aNewPoisonMessageUndoesNoWriteAndIsNoIncident() {
+        List<String> alarms = new ArrayList<>();
+        for (int seed = 0; seed < RUNS; seed++) {
+            WorkerLoad load = drawConsumers(seed).poisonAt(seed * 7 % 180);
+            findOverreaction(start(load, seed)).ifPresent(each -> alarms.add(load + ": " + each + "\n"));
+        }
+        System.out.println(RUNS + " new poison messages: " + alarms.size() + " alarms");
+        assertThat(alarms).hasSizeLessThanOrEqualTo(RUNS / 100);
+    }
+
+    @Test
+    void thePauseBetweenRareMessagesIsNoLoss() {
+        SimulatedWorker.Load load = (time, isBroken, timers) -> {
+            String timer = "spring_rabbitmq_listener_seconds";
+            if (time % 45 == 0) timers.record(0, timer, Map.of("queue", "mails", "result", "success"), 1, 0.1);
+            if (time > 20) timers.record(time % 2, timer, Map.of("queue", "mails", "result", "failure"), 10, 1);
+        };
+
+        assertThat(findOverreaction(new SimulatedWorker(2, load, true, HISTORY)))
+                .isEmpty();
+    }
+
+    @Test
+    void aPoisonMessageDoesNotShieldALaterWrite() {
+        SimulatedWorker.Load load = (time, isBroken, timers) -> {
+            String timer = "spring_rabbitmq_listener_seconds";
+            for (int i = 0; i < 2; i++) {
+                timers.record(i, timer, Map.of("queue", "mails", "result", "success"), 5, 1);
+                if (time > 20) timers.record(i, timer, Map.of("queue", "mails", "result", "failure"), 50, 1);
+                timers.record(i, timer, Map.of("queue", "bills", "result", time < 600 ? "success" : "failure"), 1, 1);
+            }
+        };
+        SimulatedWorker worker = new SimulatedWorker(2, load, false, HISTORY);
+        Bake bake = worker.release(false);
+        while (worker.seconds() < 600) worker.check(bake);
+        assertThat(bake.finding().orElseThrow().harm().describe()).endsWith(RETRIES);
+
+        bake.takeEffect(worker.log(), 2, worker.log().step(), Bake.DEFAULT_STEPS, false);
+        while (worker.seconds() < 690) worker.check(bake);
+        assertThat(bake.chooseUndo().write()).hasValue(2L);
+    }
+
+    @Test
+    void aPoisonMessageThatAllInstancesRetryStopsNoCanary() {
+        List<String> alarms = new ArrayList<>();
+        for (int seed = 1; seed < RUNS; seed += 2) {
+            WorkerLoad load = drawConsumers(seed).poisonAt(seed % 30);
+            CanaryJudge.Decision stage = start(load, seed).runProtected(0, false);
+            if (stage.result() != CanaryJudge.Result.PASSED) alarms.add(load + ": " + stage + "\n");
+        }
+        assertThat(alarms).hasSizeLessThanOrEqualTo(RUNS / 100);
+    }
+
+    @Test
+    void aWriteThatFailsManyMessagesIsStoppedOrReported() {
+        List<String> misses = new ArrayList<>();
+        int stopped = 0;
+        int undone = 0;
+        for (int seed = 0; seed < RUNS; seed++) {
+            boolean areRetried = seed / 2 % 2 == 0;
+            WorkerLoad load = drawConsumers(seed).failOnly(0.4, areRetried);
+            if (start(load, seed).runProtected(load.findConsumer(), true).result() == CanaryJudge.Result.DOUBT)
+                stopped++;
+            SimulatedWorker worker = start(drawConsumers(seed).failOnly(0.4, areRetried), seed);
+            Bake bake = worker.release(true);
+            BakeVerdict baked = worker.runBake(bake);
+            if (baked.result() != BakeVerdict.Result.WORSE) misses.add(load + ": " + baked + "\n");
+            if (bake.chooseUndo().write().isPresent()) undone++;
+        }
+        System.out.println(RUNS + " writes that fail 40%: " + stopped + " stopped, or else " + undone + " undone");
+        assertThat(misses).isEmpty();
+        assertThat(stopped).isGreaterThanOrEqualTo(RUNS * 9 / 10);
     }
 
     /** Two of three instances consume a busy topic and a quiet one. A harmful value fails the quiet one. */

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind the nearest symptom that this version knows, with figures of the same meaning
  * @param symptom null if it is {@code kind}
  * @param work null for requests
+ * @param mayBeRetries null for false
  */
 record StoredHarm(
         Symptom kind,
@@ -23,7 +24,8 @@ record StoredHarm(
         double after,
         long count,
         boolean sure,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WorkKind work) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WorkKind work,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean mayBeRetries) {
 
     static StoredHarm of(Harm harm) {
         Symptom kind =
@@ -41,7 +43,8 @@ record StoredHarm(
                 harm.after(),
                 harm.count(),
                 harm.sure(),
-                harm.kind() == WorkKind.REQUESTS ? null : harm.kind());
+                harm.kind() == WorkKind.REQUESTS ? null : harm.kind(),
+                harm.mayBeRetries() ? Boolean.TRUE : null);
     }
 
     Harm toHarm() {
@@ -53,6 +56,7 @@ record StoredHarm(
                 after,
                 count,
                 sure,
-                work == null ? WorkKind.REQUESTS : work);
+                work == null ? WorkKind.REQUESTS : work,
+                Boolean.TRUE.equals(mayBeRetries));
     }
 }

@@ -39,6 +39,9 @@ public record Answer(
     /** The cause with which a process abstains if it started with a release, or if the release does not affect it. */
     public static final String NOT_SWITCHED = "it did not switch to this release while it ran";
 
+    /** The reason of a failure that a new process reports in place of one that had the release. Released clients send the same text. */
+    public static final String RESTARTED_UNASKED = "it restarted unexpectedly with the new release";
+
     /** The start of the cause with which an instance abstains if it rejected its configuration before the release. */
     public static final String ALREADY_REJECTS = "it already rejects the current release: ";
 

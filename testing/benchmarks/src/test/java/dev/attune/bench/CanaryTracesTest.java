@@ -38,8 +38,8 @@ class CanaryTracesTest {
     }
 
     @Test
-    void requestsOfOneClient_allReachTheCanary() throws IOException {
-        assertThat(run(record(second -> "/a\t200\t0.01\t600\tann"), 0)).contains("| 0 (0.00%) | 0 | 90 s | 90 s |");
+    void instancesWithoutClients_areNotTakenForHung() throws IOException {
+        assertThat(run(record(second -> "/a\t200\t0.01\t600\tann"), 0)).contains("| 2 | 0 | 0 | 2 | 0 (0.00%) | 0 |");
     }
 
     @Test

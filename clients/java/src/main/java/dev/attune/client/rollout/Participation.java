@@ -157,7 +157,7 @@ public final class Participation<S> {
             case CONFIRM ->
                 talk.committed || changedSinceStart
                         ? say(directive, Answer.Kind.APPLIED, "")
-                        : say(directive, Answer.Kind.FAILED, "it restarted unexpectedly with the new release");
+                        : say(directive, Answer.Kind.FAILED, Answer.RESTARTED_UNASKED);
         };
     }
 

@@ -17,14 +17,19 @@ public final class IntentAdvice {
         return retestRollout(environment, rollout) + " --intended";
     }
 
-    /** Returns the command for a write that could not be tested. */
+    /** Returns the command for a write whose test may have failed for another cause. */
     public static String retestRollout(String environment, long rollout) {
         return "attune repeat " + environment + " --rollout " + rollout;
     }
 
     /** Returns the command for a write that was undone. */
     public static String repeatWrite(String environment, long revision) {
-        return "attune repeat " + environment + " --write " + revision + " --intended";
+        return retestWrite(environment, revision) + " --intended";
+    }
+
+    /** Returns the command for a write whose undo an unrelated outage may have caused. */
+    public static String retestWrite(String environment, long revision) {
+        return "attune repeat " + environment + " --write " + revision;
     }
 
     /** Returns the sentence. It has no period, which would be copied with the command. */

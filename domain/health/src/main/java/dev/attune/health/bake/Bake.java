@@ -266,6 +266,9 @@ public final class Bake {
         checkedStep = now;
         List<Period> steps = log.readSince(fromStep);
         changes.replaceAll((number, each) -> isWorsening(each, log) ? each.markWorsened() : each);
+        changes.values().stream()
+                .filter(each -> each.excuse().isRepair())
+                .forEach(each -> IncidentRule.acceptRepair(log, each.step()));
         if (finding != null) follow(finding, log, steps, deaths, reaction);
         else if (isBaking(now))
             findHarm(log, steps, deaths, reaction).ifPresent(found -> report(found, now, steps, reaction));

@@ -2,6 +2,7 @@ package dev.attune.health.bake;
 
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
+import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
 import java.util.ArrayList;
@@ -19,6 +20,8 @@ public final class IncidentRule {
     // Fewer say too little about the usual durations, unless the whole history has no more.
     private static final int USUAL_REQUESTS_MIN = 100;
     private static final int COMPARED_STEPS = 2;
+    private static final int SETTLING_STEPS = 6;
+    private static final double FIRST_FAILURES_SHARE = 0.25;
     private static final double COLLAPSE_SHARE = 0.25;
     private static final double COLLAPSE_POINTS = 0.3;
 
@@ -65,7 +68,30 @@ public final class IncidentRule {
     }
 
     /**
-     * Returns whether most of the remaining successes ended at once with a write, {@link #REACTION_STEPS} ago. An incident that grows does so
+     * Ends an incident whose repair has turned its failures into slow successes, as a longer timeout does. Otherwise every write would skip its
+     * canary for as long as the application stays that slow.
+     */
+    static void acceptRepair(TrafficLog log, long writeStep) {
+        if (log.step() != writeStep + SETTLING_STEPS) return;
+        Work before =
+                Period.sumNewest(readBefore(log, writeStep), COMPARED_STEPS).total();
+        Work after = Period.sumNewest(log.readRecent(), SETTLING_STEPS - COMPARED_STEPS)
+                .total();
+        boolean hasHelped = !(measureLosses(before) < measureLosses(after) + HarmRule.INCIDENT_RISE)
+                && measureLosses(after) < HarmRule.INCIDENT_RISE / 2;
+        if (hasHelped
+                && find(log)
+                        .filter(each -> each.harm().symptom() == Symptom.SLOWS)
+                        .isPresent()) log.beginHistoryAfter(writeStep + COMPARED_STEPS);
+    }
+
+    /** Returns NaN if nothing has ended. */
+    private static double measureLosses(Work work) {
+        return (work.errors() + work.abandoned()) / work.all();
+    }
+
+    /**
+     * Returns whether failures began, or most of the remaining successes ended at once with a write, {@link #REACTION_STEPS} ago. An incident that grows does so
      * gradually, and slowness does not count, because a longer timeout turns failures into slow successes.
      */
     static boolean hasCollapsedWith(TrafficLog log, long writeStep) {
@@ -75,8 +101,10 @@ public final class IncidentRule {
         Work after = Period.sumNewest(readBefore(log, writeStep + REACTION_STEPS), COMPARED_STEPS)
                 .total();
         double shareAfter = after.all() == 0 ? 0 : after.done() / after.all();
+        boolean isFirstFailure = before.errors() == 0 && after.errors() > FIRST_FAILURES_SHARE * after.all();
         return before.done() >= HarmRule.REQUESTS_MIN
-                && after.done() < COLLAPSE_SHARE * before.done()
-                && before.done() / before.all() - shareAfter >= COLLAPSE_POINTS;
+                && (isFirstFailure
+                        || (after.done() < COLLAPSE_SHARE * before.done()
+                                && before.done() / before.all() - shareAfter >= COLLAPSE_POINTS));
     }
 }

@@ -105,6 +105,9 @@ public final class CanaryJudge {
             return fail(new Failure(reason, stage.canaries, listFailedGuards(review), rule.isPromptAndConfined()));
         Optional<String> shared = rule.findOnOthers().map(each -> "on the other instances, " + each.describe());
         if (shared.isPresent()) return fail(new Failure(shared.get(), stage.canaries, Set.of(), false));
+        Optional<String> failures = rule.findLastingFailures().map(Harm::describe);
+        if (failures.isPresent())
+            return fail(new Failure(failures.get(), stage.canaries, Set.of(ERRORS), rule.isPromptAndConfined()));
         if (review.stage().verdict() == Verdict.OK)
             return rule.lacksStatus()
                     ? new Decision(
@@ -179,7 +182,7 @@ public final class CanaryJudge {
     /**
      * Decides while the value is withdrawn. Must be called once in each step.
      *
-     * @param tested the former canaries that are connected
+     * @param tested the former canaries and their replacements that are connected
      */
     public Decision awaitRecovery(TrafficLog log, long withdrawnStep, Collection<String> tested) {
         RecoveryWait wait = new RecoveryWait(reference, log.readSince(withdrawnStep + 1));

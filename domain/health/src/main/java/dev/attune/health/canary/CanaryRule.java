@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** What the work of one test shows beyond the guards, at one moment. It compares the canaries and their application with the past. */
@@ -89,6 +90,18 @@ public final class CanaryRule {
 
     /** Returns gross harm that the instances without the value have had in each of their last reports. */
     Optional<Harm> findOnOthers() {
+        return findLasting(this::findOnOthers);
+    }
+
+    /** Returns gross failures that the canaries have had in each of their last reports. After earlier bursts, the guards need minutes for them. */
+    Optional<Harm> findLastingFailures() {
+        GrossHarm gross = new GrossHarm(reference);
+        return findLasting(period -> gross.findOn(canaries, period)
+                        .filter(each -> each.symptom() == Symptom.FAILS && each.kind() == WorkKind.REQUESTS))
+                .filter(any -> findExcessFailures().isPresent());
+    }
+
+    private Optional<Harm> findLasting(Function<Period, Optional<Harm>> rule) {
         int length = reference.stepsPerReport();
         int reports = length == 1 ? LASTING_REPORTS : PROMPT_REPORTS;
         if (others.isEmpty()
@@ -96,8 +109,8 @@ public final class CanaryRule {
                 || steps.size() < reports * length) return Optional.empty();
         boolean lasts = IntStream.range(0, reports)
                 .mapToObj(i -> Period.sumNewest(steps.subList(0, steps.size() - i * length), length))
-                .allMatch(each -> findOnOthers(each).isPresent());
-        return lasts ? findOnOthers(Period.sumNewest(steps, reports * length)) : Optional.empty();
+                .allMatch(each -> rule.apply(each).isPresent());
+        return lasts ? rule.apply(Period.sumNewest(steps, reports * length)) : Optional.empty();
     }
 
     /** Only the whole application has routes, which tell slowness from another mix of requests. */

@@ -38,17 +38,19 @@ record GrossHarm(Reference before) {
     /** Returns the harm to some instances in a period of the whole application. */
     Optional<Harm> findOn(Collection<String> instances, Period all) {
         Reference own = before.limitTo(each -> each.limitTo(instances));
-        // An instance that has just started is compared with its predecessors.
-        if (own.usual().sumKinds().done() < SUCCESSES_KNOWN_MIN)
-            own = before.limitTo(each -> each.limitTo(each.instances().names()));
+        // An instance that was idle or has just started may stay idle, but its work is compared with that of the
+        // others.
+        Reference known = own.usual().sumKinds().done() < SUCCESSES_KNOWN_MIN
+                ? before.limitTo(each -> each.limitTo(each.instances().names()))
+                : own;
         Period now = all.limitTo(instances);
-        GrossHarm alone = new GrossHarm(own);
-        return findUnready(now).or(() -> alone.find(now, false));
+        return findUnready(now).or(() -> new GrossHarm(own).findHang(now)).or(() -> new GrossHarm(known)
+                .findInWork(now, false));
     }
 
     /** Returns the harm to the application, or to one of its operations. */
     Optional<Harm> findOnAll(Period all) {
-        return find(all, true);
+        return findHang(all).or(() -> findInWork(all, true));
     }
 
     private Optional<Harm> findUnready(Period now) {
@@ -61,16 +63,16 @@ record GrossHarm(Reference before) {
                 : Optional.empty();
     }
 
-    private Optional<Harm> find(Period now, boolean byOperation) {
-        return findHang(now).or(() -> now.listKinds().stream()
+    private Optional<Harm> findInWork(Period now, boolean byOperation) {
+        return now.listKinds().stream()
                 .flatMap(kind -> Stream.concat(
                                 Stream.of(Period.ALL),
                                 byOperation
                                         ? before.usual().select(kind).operations().names().stream()
                                         : Stream.empty())
                         .filter(operation -> !operation.equals(Period.UNMATCHED))
-                        .flatMap(operation -> findInWork(kind, operation, now.select(kind)).stream()))
-                .findFirst());
+                        .flatMap(operation -> findInOperation(kind, operation, now.select(kind)).stream()))
+                .findFirst();
     }
 
     /** Without a report of the work in progress, only the silence of a busy instance shows a hang. */
@@ -82,7 +84,7 @@ record GrossHarm(Reference before) {
                     case IDLE -> false;
                     case STUCK ->
                         before.readProgress(before.latest()) != WorkProgress.STUCK
-                                && !(now.total().done() > SUCCESSES_KEPT * expected);
+                                && !(now.total().all() > SUCCESSES_KEPT * expected);
                     case UNKNOWN -> expected >= SILENCED_MIN && now.total().all() < SILENT_SHARE * expected;
                 };
         return hangs ? Optional.of(new Harm(Symptom.SILENT, "", List.of(), expected, 0, 0, false)) : Optional.empty();
@@ -92,7 +94,7 @@ record GrossHarm(Reference before) {
         return then.exposure() == 0 ? 0 : then.successRate() * now.exposure();
     }
 
-    private Optional<Harm> findInWork(WorkKind kind, String operation, Period now) {
+    private Optional<Harm> findInOperation(WorkKind kind, String operation, Period now) {
         if (now.get(operation).all() < WORK_MIN) return Optional.empty();
         Period usual = before.usual().select(kind);
         Period latest = before.latest().select(kind);

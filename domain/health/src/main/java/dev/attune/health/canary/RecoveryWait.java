@@ -31,12 +31,11 @@ record RecoveryWait(Reference before, List<Period> steps) {
         return Math.max(STEPS_MIN, before.stepsPerReport() + 1);
     }
 
-    /** Returns what is wrong with a former canary. */
+    /** Returns what is wrong with a former canary or its replacement. A new process connects long before its first report. */
     Optional<String> findOnTested(Collection<String> tested) {
         Period recent = Period.sumNewest(steps, countSteps());
         return tested.stream()
-                .flatMap(each -> before.usual().instances().contains(each)
-                                && !recent.instances().contains(each)
+                .flatMap(each -> before.usual().isHeard() && !recent.instances().contains(each)
                         ? Stream.of(each + " reports no metrics")
                         : findOn(each).stream())
                 .findFirst();

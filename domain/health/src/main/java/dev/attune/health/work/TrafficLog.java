@@ -454,6 +454,13 @@ public final class TrafficLog {
         nextSampleStep = step + BLOCK_STEPS;
     }
 
+    /** Forgets the time up to a recent step, because what followed it is the application's new normal. */
+    public void beginHistoryAfter(long last) {
+        blocks.clear();
+        samples.clear();
+        ignoredUntilStep = Math.max(ignoredUntilStep, last);
+    }
+
     /** Returns the totals of the last 16 minutes, oldest first. */
     public List<Point> listPoints() {
         return List.copyOf(points);

@@ -131,6 +131,17 @@ final class CanaryJudgeTest {
     }
 
     @Test
+    void grossFailures_leaveTheCanarySoon_alsoAfterEarlierBursts() {
+        SimulatedShop shop = shop(3, x -> {
+            x.when(x.time < -40 && Math.floorMod(x.time, 120) < 40, () -> x.answer(ALL, 500, 0.4));
+            x.when(x.hasRelease, () -> x.answer(ALL, 500, 0.4));
+        });
+
+        assertThat(shop.runProtected().result()).isEqualTo(Result.FAILED);
+        assertThat(shop.seconds()).isLessThanOrEqualTo(140);
+    }
+
+    @Test
     void idleInstance_isNoCanary() {
         var write = new SimulatedWrite(shop(20, x -> {
             x.when(x.instance == 0, () -> x.multiplyLoad(0));

@@ -106,6 +106,37 @@ final class IncidentScenariosTest {
     }
 
     @Test
+    void failuresThatBeginWithAWriteToASlowApplication_areReported() {
+        Consumer<ShopSecond> effect = x -> {
+            x.when(x.time > -100, () -> x.slow(ALL, 20));
+            x.when(x.hasRelease, () -> x.answer(ALL, 500, 0.4));
+        };
+
+        assertThat(repeat(effect, WriteExcuse.NONE)).allMatch(each -> each.reaction == Reaction.REPORTED);
+    }
+
+    @Test
+    void repairThatLeavesSlowSuccesses_endsTheIncident() {
+        Consumer<ShopSecond> effect = x -> {
+            x.when(x.time > -100, () -> x.slow(ALL, 40));
+            x.when((x.time > -100 && !x.hasRelease) || x.time > 400, () -> x.answer(ALL, 504, 0.9));
+        };
+        var shop = new SimulatedShop(
+                new RouteScenario("", 3, effect), new SimulatedShop.Size(3, 3, 0), new SplittableRandom(SEED));
+        TrafficLog log = shop.writeWithoutCanary(900);
+        Bake bake = new Bake(log, log.step(), null);
+        bake.takeEffect(log, WRITE, log.step(), Bake.DEFAULT_STEPS, false);
+        while (shop.seconds() < 440) {
+            shop.advance();
+            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.PROTECT);
+            if (shop.seconds() >= 60 && shop.seconds() <= 400)
+                assertThat(IncidentRule.find(log)).isEmpty();
+        }
+
+        assertThat(IncidentRule.find(log)).as("the next incident").isPresent();
+    }
+
+    @Test
     void harmToOneInstance_isToldFromThatOfAll() {
         for (Consumer<ShopSecond> fault :
                 List.<Consumer<ShopSecond>>of(x -> x.answer(ALL, 500, 1), x -> x.slow(ALL, 30))) {

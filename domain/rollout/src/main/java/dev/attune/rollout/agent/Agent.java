@@ -451,7 +451,7 @@ public final class Agent {
         if (state == InstanceState.APPLIED && record.phase().isUndo()) state = InstanceState.REVERTED;
         if (state == InstanceState.APPLIED && mayHideCrash(local, rollout, stored)) {
             state = InstanceState.FAILED;
-            reason = "it restarted unexpectedly with the new release";
+            reason = Answer.RESTARTED_UNASKED;
         }
         InstanceProgress next = stored.advance(state, reason, record.step(), nowMillis);
         if (state.isRefusal() && next.isNewcomer() && !record.phase().isUndo() && local.hasStartedInStep(rollout))

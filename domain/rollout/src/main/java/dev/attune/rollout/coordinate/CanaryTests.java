@@ -1,5 +1,6 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.model.rollout.Answer;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
@@ -79,7 +80,15 @@ final class CanaryTests {
     }
 
     private static boolean hasRefused(InstanceProgress progress) {
-        return progress.state() == InstanceState.REJECTED || progress.state() == InstanceState.FAILED;
+        return progress.state() == InstanceState.REJECTED
+                || (progress.state() == InstanceState.FAILED && !hasDied(progress));
+    }
+
+    /** A supervisor can start the next process before the canary counts as lost. */
+    private static boolean hasDied(InstanceProgress progress) {
+        return progress.state() == InstanceState.LOST
+                || (progress.state() == InstanceState.FAILED
+                        && progress.reason().equals(Answer.RESTARTED_UNASKED));
     }
 
     private Optional<String> findTarget(Predicate<InstanceProgress> condition) {
@@ -101,9 +110,7 @@ final class CanaryTests {
     private Optional<String> findLoss() {
         boolean othersStop =
                 findTarget(each -> each.placement().otherStops() > 0).isPresent();
-        return findTarget(each -> each.dropped()
-                        ? !othersStop && hasGivenUp(each, record.step())
-                        : each.state() == InstanceState.LOST)
+        return findTarget(each -> each.dropped() ? !othersStop && hasGivenUp(each, record.step()) : hasDied(each))
                 .map(why -> "on the canary " + why);
     }
 
@@ -154,7 +161,8 @@ final class CanaryTests {
         if (obstacle.isPresent())
             return Optional.of(giveUp(record.reason() + "; then "
                     + missing.map(each -> each + " did not come back, and ").orElse("") + obstacle.get()));
-        if (missing.isPresent() || findVerdict(VerdictCause.WELL).isEmpty()) return Optional.empty();
+        if (missing.isPresent() || !findVerdict(VerdictCause.WELL).equals(Optional.of(rollout.describeFleet())))
+            return Optional.empty();
         return canaries.dropAbsent()
                 .or(() -> canaries.chooseCanaries(stage))
                 .or(() -> Optional.of(Moves.enterStage(rollout, stage, "", input.nowMillis())));

@@ -66,6 +66,11 @@ public record Rollout(RolloutRecord record, long recordRevision, SortedMap<Insta
                 .anyMatch(each -> each.mayRunRelease() || each.state() == InstanceState.RESTART_PENDING);
     }
 
+    /** Returns the detail of a verdict {@link VerdictCause#WELL}. It changes when an instance joins, which the guards must then see too. */
+    public String describeFleet() {
+        return ": " + listRemaining().size() + " connected";
+    }
+
     /** Returns a copy that later changes to the targets do not affect. */
     public Rollout copy() {
         return new Rollout(record, recordRevision, new TreeMap<>(targets));

@@ -2,6 +2,7 @@ package dev.attune.rollout.coordinate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.model.rollout.Answer;
 import dev.attune.rollout.Samples;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
@@ -100,7 +101,9 @@ final class CanaryTestsTest {
         say(VerdictCause.WELL);
         assertThat(scene.canaries()).isEmpty();
 
-        assertThat(scene.returned(first).canaries()).hasSize(1).doesNotContain(first);
+        scene.returned(first);
+        say(VerdictCause.WELL);
+        assertThat(scene.canaries()).hasSize(1).doesNotContain(first);
     }
 
     @Test
@@ -110,7 +113,21 @@ final class CanaryTestsTest {
         say(VerdictCause.WELL);
         assertThat(scene.canaries()).isEmpty();
 
-        assertThat(scene.connect(9).canaries()).hasSize(1);
+        assertThat(scene.connect(9).canaries())
+                .as("before the guards have seen the new instance")
+                .isEmpty();
+        say(VerdictCause.WELL);
+        assertThat(scene.canaries()).hasSize(1);
+    }
+
+    @Test
+    void canaryThatIsRestartedAtOnce_getsASecondTest() {
+        int first = applyCanary();
+        scene.answer(first, InstanceState.FAILED, Answer.RESTARTED_UNASKED);
+
+        say(VerdictCause.WELL);
+
+        assertThat(applyCanary()).isNotEqualTo(first);
     }
 
     @Test
@@ -146,6 +163,10 @@ final class CanaryTestsTest {
 
     private void say(VerdictCause cause) {
         Judgement judgement = cause == VerdictCause.DOUBT ? Judgement.FAILED : Judgement.UNDECIDED;
-        scene.verdict(new VerdictRecord(scene.record().step(), judgement, 0, cause.encode("")));
+        scene.verdict(new VerdictRecord(
+                scene.record().step(),
+                judgement,
+                0,
+                cause.encode(scene.rollout().describeFleet())));
     }
 }

@@ -57,6 +57,7 @@ final class NonVotersTest {
         assertThat(scene.canaries()).isEmpty();
 
         scene.connect(FLEET);
+        say(scene, VerdictCause.WELL);
 
         assertThat(scene.record().isSecondTest()).isTrue();
         assertThat(scene.judged(Judgement.PASSED).record().phase()).isEqualTo(Phase.COMMITTED);
@@ -148,6 +149,10 @@ final class NonVotersTest {
 
     private static void say(Scene scene, VerdictCause cause) {
         Judgement judgement = cause == VerdictCause.DOUBT ? Judgement.FAILED : Judgement.UNDECIDED;
-        scene.verdict(new VerdictRecord(scene.record().step(), judgement, 0, cause.encode("")));
+        scene.verdict(new VerdictRecord(
+                scene.record().step(),
+                judgement,
+                0,
+                cause.encode(cause == VerdictCause.WELL ? scene.rollout().describeFleet() : "")));
     }
 }

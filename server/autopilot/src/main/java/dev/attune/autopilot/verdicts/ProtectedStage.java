@@ -89,7 +89,7 @@ final class ProtectedStage {
         });
         SignalScope worst = findWorst(decisions);
         Set<String> canaries = sides.list(worst, ComparisonSide.CANARY);
-        VerdictRecord verdict = combine(record, decisions, worst, canaries);
+        VerdictRecord verdict = combine(rollout, decisions, worst, canaries);
         if (verdict.judgement() != Judgement.FAILED) return verdict;
         // Only the time of the test shows whether its effect may be intended.
         stop = ask(
@@ -107,18 +107,20 @@ final class ProtectedStage {
         long step = traffic.steps().at(withdrawnMillis);
         SortedMap<SignalScope, Decision> decisions = new TreeMap<>();
         for (SignalScope scope : sides.byScope().keySet()) {
-            List<String> tested = listTested(rollout, scope);
+            List<String> tested = listWatched(rollout, scope);
             decisions.put(scope, ask(record, scope, nowMillis, (judge, log) -> judge.awaitRecovery(log, step, tested)));
         }
         if (decisions.isEmpty()) return verdict(record, Judgement.UNDECIDED, "no instance is connected");
-        return combine(record, decisions, findWorst(decisions), Set.of());
+        return combine(rollout, decisions, findWorst(decisions), Set.of());
     }
 
-    private static List<String> listTested(Rollout rollout, SignalScope scope) {
+    /** Returns the former canaries that are connected, and the instances that may have replaced others. */
+    private static List<String> listWatched(Rollout rollout, SignalScope scope) {
         return rollout.targets().entrySet().stream()
                 .filter(each -> each.getKey().application().equals(scope.application())
                         && !each.getValue().progress().dropped()
-                        && each.getValue().progress().placement().place() == TargetPlacement.TESTED)
+                        && !each.getValue().progress().placement().isOriginal()
+                        && each.getValue().progress().placement().place() != TargetPlacement.LAST)
                 .map(each -> each.getKey().id())
                 .toList();
     }
@@ -140,13 +142,14 @@ final class ProtectedStage {
     }
 
     private VerdictRecord combine(
-            RolloutRecord record, Map<SignalScope, Decision> decisions, SignalScope worst, Set<String> canaries) {
+            Rollout rollout, Map<SignalScope, Decision> decisions, SignalScope worst, Set<String> canaries) {
+        RolloutRecord record = rollout.record();
         Decision decision = decisions.getOrDefault(worst, new Decision(Result.WAITING, ""));
         String canary = "the canary " + worst.application() + "/" + String.join(", ", canaries);
         return switch (decision.result()) {
             case PASSED -> verdict(record, Judgement.PASSED, "no guard found a problem");
             case NOT_JUDGED -> verdict(record, Judgement.PASSED, describeGaps(decisions));
-            case WELL -> verdict(record, Judgement.UNDECIDED, VerdictCause.WELL.encode(""));
+            case WELL -> verdict(record, Judgement.UNDECIDED, VerdictCause.WELL.encode(rollout.describeFleet()));
             case WAITING -> verdict(record, Judgement.UNDECIDED, decision.reason());
             case IDLE -> {
                 idleSteps.add(record.step());

@@ -14,14 +14,15 @@ final class StageAdvice {
 
     private StageAdvice() {}
 
-    /** Returns the reason of a failed stage, with the command that repeats the write if {@code --intended} would excuse its harm. */
+    /** Returns the reason of a failed stage, with the command that repeats the write. That has {@code --intended} if it would excuse the harm. */
     static String addTo(String reason, RolloutRecord record, TrafficLog log, Set<String> canaries, long changedStep) {
         Period period = Period.sum(log.readSince(changedStep + 1));
-        if (!CanaryEffect.mayBeIntended(
-                period, canaries, log.readReference(log.step()).stepSeconds())) return reason;
+        double stepSeconds = log.readReference(log.step()).stepSeconds();
         return IntentAdvice.append(
                 Excerpts.truncate(reason, REASON_LENGTH_MAX),
-                IntentAdvice.repeatRollout(record.environment(), record.number()));
+                CanaryEffect.mayBeIntended(period, canaries, stepSeconds)
+                        ? IntentAdvice.repeatRollout(record.environment(), record.number())
+                        : IntentAdvice.retestRollout(record.environment(), record.number()));
     }
 
     /** Returns the reason of a write that could not be tested, with the command that tests it again. */

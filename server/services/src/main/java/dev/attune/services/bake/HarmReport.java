@@ -15,6 +15,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.SystemKeys;
+import dev.attune.services.pipeline.OwnStops;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -161,9 +162,10 @@ public record HarmReport(
     }
 
     private Optional<String> findRepeatCommand(Suspect suspect) {
-        return suspect.mayBeIntended && !suspect.undoneBy.isEmpty()
-                ? Optional.of(IntentAdvice.repeatWrite(environment, suspect.write))
-                : Optional.empty();
+        if (suspect.mayBeIntended && !suspect.undoneBy.isEmpty())
+            return Optional.of(IntentAdvice.repeatWrite(environment, suspect.write));
+        return Optional.of(IntentAdvice.retestWrite(environment, suspect.write))
+                .filter(any -> suspect.undoneBy.equals(OwnStops.UNDO_AUTHOR) && suspect.undoable);
     }
 
     private Optional<String> adviseUndo() {

@@ -310,7 +310,11 @@ class IntendedWritesTest {
     /** Fails both tests of the first rollout as the canaries of the shop would. */
     private void stop() {
         withdraw();
-        node.rollouts.judge(PROD, 1, Judgement.UNDECIDED, VerdictCause.WELL.encode(""));
+        node.rollouts.judge(
+                PROD,
+                1,
+                Judgement.UNDECIDED,
+                VerdictCause.WELL.encode(": " + node.rollouts.record(PROD, 1).targets() + " connected"));
         node.settle();
         String reason = VerdictCause.DOUBT.encode("on the canary shop/" + Instance.SHOP_2 + ": errors");
         node.rollouts.judge(

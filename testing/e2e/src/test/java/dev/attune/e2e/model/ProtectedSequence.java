@@ -224,7 +224,14 @@ final class ProtectedSequence {
     }
 
     private void say(Stage stage, Judgement judgement, VerdictCause cause) {
-        node.rollouts.judge(InMemoryNode.ENVIRONMENT, stage.rollout, judgement, cause.encode("in the test"));
+        node.rollouts.judge(
+                InMemoryNode.ENVIRONMENT,
+                stage.rollout,
+                judgement,
+                cause.encode(
+                        cause == VerdictCause.WELL
+                                ? ": " + readRecord(stage).targets() + " connected"
+                                : "in the test"));
         node.settle();
         assertThat(ProtectedWrites.isWithdrawn(readRecord(stage).reason()))
                 .as("whether a client sees that the value is withdrawn")

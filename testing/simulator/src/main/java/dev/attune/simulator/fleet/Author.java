@@ -262,14 +262,14 @@ final class Author {
         fleet.time().after(chance.between(20_000, 400_000), () -> {
             SimRolloutNode node = fleet.any(chance);
             if (node != null) {
-                for (Rollout each : node.activeRollouts())
-                    if (each.record().phase() == Phase.STAGE) judge(node, each.record());
+                for (Rollout each : node.activeRollouts()) if (each.record().phase() == Phase.STAGE) judge(node, each);
             }
             judge();
         });
     }
 
-    private void judge(SimRolloutNode node, RolloutRecord record) {
+    private void judge(SimRolloutNode node, Rollout rollout) {
+        RolloutRecord record = rollout.record();
         int drawn = fleet.isHealed() || fleet.options().harmless() ? 0 : chance.below(10);
         if (drawn > 7) return;
         // A protected write leaves the length of its stage to its guards.
@@ -294,7 +294,8 @@ final class Author {
         if (cause != VerdictCause.OTHER)
             judgement =
                     cause == VerdictCause.DOUBT ? VerdictRecord.Judgement.FAILED : VerdictRecord.Judgement.UNDECIDED;
-        VerdictRecord verdict = new VerdictRecord(step, judgement, score, cause.encode("p99"));
+        VerdictRecord verdict = new VerdictRecord(
+                step, judgement, score, cause.encode(cause == VerdictCause.WELL ? rollout.describeFleet() : "p99"));
         node.propose(
                 Operation.Put.of(RolloutKeys.verdict("prod", record.number()), RolloutRecordCodec.encode(verdict)),
                 result -> {});

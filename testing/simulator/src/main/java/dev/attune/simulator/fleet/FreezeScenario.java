@@ -93,7 +93,7 @@ final class FreezeScenario {
         if (kind == Kind.BEFORE_AN_ATOMIC_RELEASE) return new Strategy.Atomic(Quorum.ALL, Deadlines.DEFAULT);
         Deadlines usual = Deadlines.DEFAULT;
         if (kind.isProtected())
-            return Author.planProtectedWrite(STAGE / 1_000, usual.applyMillis(), 40_000, usual.undoMillis());
+            return Author.planProtectedWrite(STAGE / 1_000, usual.applyMillis(), 20_000, usual.undoMillis());
         boolean guarded = chance.below(2) == 0;
         return new Strategy.Progressive(
                 List.of(Stage.count(1, STAGE / 1_000, guarded), Stage.percent(50, STAGE / 1_000, guarded)),

@@ -72,6 +72,17 @@ record ScrapedProcess(SortedMap<String, String> labels) {
         return host.equals("localhost") ? "127.0.0.1" : InstanceNames.normalize(host);
     }
 
+    /** Returns whether both are known to be scraped on different ports. */
+    boolean hasOtherPortThan(ScrapedProcess other) {
+        return !readPort().isEmpty()
+                && !other.readPort().isEmpty()
+                && !readPort().equals(other.readPort());
+    }
+
+    private String readPort() {
+        return labels.getOrDefault(INSTANCE, "").replaceFirst("(?s)^(?:.*:([0-9]+)|.*)$", "$1");
+    }
+
     boolean isIn(String environment) {
         return read(labels, ENVIRONMENT_LABELS).anyMatch(environment::equalsIgnoreCase);
     }

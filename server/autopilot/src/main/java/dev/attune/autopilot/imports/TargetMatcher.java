@@ -37,7 +37,11 @@ final class TargetMatcher {
         static final Result NONE = new Result(Map.of(), List.of(), List.of());
     }
 
-    private record Pair(InstanceNames instance, ScrapedProcess process, int score) {}
+    private record Pair(InstanceNames instance, ScrapedProcess process, int score) {
+        boolean hasLabel() {
+            return score >= LABEL;
+        }
+    }
 
     /** @param instances those of all applications that use the same Prometheus */
     TargetMatcher(List<InstanceNames> instances) {
@@ -60,9 +64,17 @@ final class TargetMatcher {
         Result result = new Result(new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
         Map<String, List<Pair>> byInstance = new TreeMap<>();
         List<Pair> contested = new ArrayList<>();
+        Map<InstanceNames, List<Pair>> labeled = processes.entrySet().stream()
+                .flatMap(each -> listPairs(each.getKey(), each.getValue()).stream())
+                .filter(Pair::hasLabel)
+                .collect(Collectors.groupingBy(Pair::instance));
         processes.forEach((process, named) -> {
-            List<Pair> best = selectBest(listPairs(process, named));
-            if (best.isEmpty() && (named.contains(nameApplication(scope)) || Collections.disjoint(named, applications)))
+            List<Pair> pairs = listPairs(process, named);
+            List<Pair> best = selectBest(pairs.stream()
+                    .filter(each -> !isElsewhere(each, labeled.getOrDefault(each.instance, List.of())))
+                    .toList());
+            if (pairs.isEmpty()
+                    && (named.contains(nameApplication(scope)) || Collections.disjoint(named, applications)))
                 result.unmatched.add(process);
             List<Pair> own = best.stream()
                     .filter(each -> each.instance.scope().equals(scope))
@@ -85,6 +97,13 @@ final class TargetMatcher {
             else if (!shared.contains(best.get(0))) result.matched.put(id, best.get(0));
         });
         return result;
+    }
+
+    /** An instance whose labeled process is on another port does not compete for its neighbor's. */
+    private static boolean isElsewhere(Pair pair, List<Pair> labeled) {
+        return !pair.hasLabel()
+                && !labeled.isEmpty()
+                && labeled.stream().allMatch(each -> each.process.hasOtherPortThan(pair.process));
     }
 
     private List<Pair> listPairs(ScrapedProcess process, Set<String> named) {

@@ -41,6 +41,9 @@ final class TargetMatcherTest {
             a neighbor's | prod/a x 10.0.0.1 10.0.0.1;prod/b y 10.0.0.2 10.0.0.2 | job=b instance=10.0.0.1:80 | ''
             two with labels | prod/a x 10.0.0.1 10.0.0.1;prod/b x 10.0.0.1 10.0.0.1 | job=b instance=10.0.0.1:80;job=a instance=10.0.0.1:81 | x=10.0.0.1:81
             two without | prod/a x 10.0.0.1 10.0.0.1;prod/b x 10.0.0.1 10.0.0.1 | job=j instance=10.0.0.1:80 | ?10.0.0.1:80
+            a neighbor with its own | prod/a x 10.0.0.1 10.0.0.1;prod/b x 10.0.0.1 10.0.0.1 | job=b instance=10.0.0.1:80;job=j instance=10.0.0.1:81 | x=10.0.0.1:81
+            a neighbor scraped twice | prod/a x 10.0.0.1 10.0.0.1;prod/b web1 10.0.0.1 10.0.0.1 | job=b instance=web1:80;job=j instance=10.0.0.1:80 | ?10.0.0.1:80
+            its own and a neighbor's | prod/a x 10.0.0.1 10.0.0.1;prod/b x 10.0.0.1 10.0.0.1 | job=a instance=10.0.0.1:80;job=j instance=10.0.0.1:81 | x=10.0.0.1:80
             two ports | prod/a x 10.0.0.1 10.0.0.1 | job=a instance=10.0.0.1:80;job=a instance=10.0.0.1:81 | ?10.0.0.1:80 ?10.0.0.1:81
             scraped twice | prod/a x 10.0.0.1 proxy | job=a instance=10.0.0.1:80;job=pods app=a instance=10.0.0.1:80 | x=10.0.0.1:80
             ids on one host | prod/a p 10.0.0.1 10.0.0.1;prod/a q 10.0.0.1 10.0.0.1 | job=a pod=p instance=10.0.0.1:80;job=a pod=q instance=10.0.0.1:81 | p=p q=q

@@ -49,6 +49,8 @@ public final class Bake {
     private List<Long> inheritedUndos = List.of();
     // The writes that become the suspects if taking the finding's tuning steps back does not help.
     private List<Long> writesBehindSteps = List.of();
+    // The finding's suspects that have been undone.
+    private final SortedSet<Long> undoneSuspects = new TreeSet<>();
     // Earlier steps are no evidence: they came before the first write, an undo or a recovery.
     private long fromStep = NEVER;
     private long undoStep = NEVER;
@@ -210,6 +212,7 @@ public final class Bake {
     /** Ends the time of a write that has been undone. It is no suspect for later harm. */
     public void withdraw(long write) {
         BakedChange undone = changes.remove(write);
+        if (finding != null && finding.suspects.contains(write)) undoneSuspects.add(write);
         writesBehindSteps =
                 writesBehindSteps.stream().filter(each -> each != write).toList();
         if (undone != null && !undone.judged())
@@ -384,6 +387,7 @@ public final class Bake {
         }
         if (!suspectsSteps || reaction == Reaction.REPORT || !recent.onlyStepsArePrompt())
             suspects.addAll(recent.writes());
+        if (!undoneSuspects.containsAll(suspects)) suspects.removeAll(undoneSuspects);
         if (suspects.isEmpty() && !followsUndo) return;
         finding = new Finding(harm, List.copyOf(suspects), finding == null ? now : finding.step, followsUndo);
         undoRule = rule;
@@ -409,7 +413,13 @@ public final class Bake {
         recovered = recovered && !RecoveryRule.showsSymptom(reference, steps);
         if (recovered || isExpired(open.harm, now - open.step) || isNowIntended(log, steps, deaths, reaction)) {
             hasRecovered = recovered;
+            // An undo has helped while the other suspects stayed active.
+            if (recovered && undoStep != NEVER && !undoWasOfCanary)
+                changes.entrySet()
+                        .removeIf(each ->
+                                each.getValue().kind() == Kind.RELEASED && open.suspects.contains(each.getKey()));
             finding = null;
+            undoneSuspects.clear();
             writesBehindSteps = List.of();
             fromStep = Math.max(fromStep, now - TrafficLog.MINUTE_STEPS);
             // The next write that causes these errors must be noticed too.

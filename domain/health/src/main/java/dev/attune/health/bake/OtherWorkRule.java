@@ -33,6 +33,8 @@ public final class OtherWorkRule {
     private static final double MOST = 0.5;
     private static final double REFUSED_RISE = 0.8;
     private static final double CANARY_RISE = 0.05;
+    private static final double QUIET_CANARY_RISE = 0.15;
+    private static final int QUIET_CANARY_MESSAGES_MIN = 2;
     private static final double LASTING_GROWTH = 4;
     private static final double LOST_SHARE_MIN = 0.25;
     private static final double LOST_DEVIATIONS_MIN = 3;
@@ -176,13 +178,21 @@ public final class OtherWorkRule {
         });
     }
 
-    /** Finds that a part of the work keeps failing. */
+    /** Finds that a part of the work keeps failing. A quiet canary has too little time for many failures, so their share must be larger. */
     private Optional<Found> findFailures(String operation, int stepsMin) {
-        double eventsMin = countEventsMin() * (kind.isRetried() ? ATTEMPTS : 1.0) * stepsMin / HarmRule.LASTING_STEPS;
+        int eventsMin = countEventsMin() * (kind.isRetried() ? ATTEMPTS : 1);
+        if (canaries.isEmpty()) return findFailures(operation, stepsMin, eventsMin, HarmRule.INCIDENT_RISE);
+        Optional<Found> many = findFailures(operation, stepsMin, eventsMin, CANARY_RISE);
+        return many.isPresent() || !kind.isRetried()
+                ? many
+                : findFailures(operation, stepsMin, QUIET_CANARY_MESSAGES_MIN * ATTEMPTS, QUIET_CANARY_RISE);
+    }
+
+    private Optional<Found> findFailures(String operation, int stepsMin, double lastingEventsMin, double rise) {
+        double eventsMin = lastingEventsMin * stepsMin / HarmRule.LASTING_STEPS;
         return findWindow(operation, stepsMin, eventsMin, Symptom.FAILS).flatMap(window -> {
             Figures figures = new Figures(operation, window.steps().size());
-            double limit =
-                    figures.measureWorst(Symptom.FAILS) + (canaries.isEmpty() ? HarmRule.INCIDENT_RISE : CANARY_RISE);
+            double limit = figures.measureWorst(Symptom.FAILS) + rise;
             Predicate<Work> isHarm = work -> Symptom.FAILS.measureShare(work) >= limit;
             boolean holds = figures.isComparable()
                     && window.holds(operation, isHarm)

@@ -6,14 +6,15 @@ import dev.attune.health.work.Work;
 import dev.attune.health.work.WorkKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Says what the work other than HTTP requests shows after a write that was not found harmful. Idle and unknown work shows nothing. */
 record OtherWorkSummary(Period usual, Period after) {
     private static final int SUCCESSES_MIN = 10;
     private static final int FAILURES_MIN = 5;
 
-    /** Returns the figures of each kind that was seen to succeed. */
-    List<String> listEvidence() {
+    /** Returns the figures of each kind that was seen to succeed, each with a remark on its errors. */
+    List<String> listEvidence(Function<WorkKind, String> remark) {
         return WorkKind.OTHERS.stream()
                 .filter(kind -> after.select(kind).total().done() >= SUCCESSES_MIN
                         && !after.select(kind).incomplete())
@@ -21,7 +22,8 @@ record OtherWorkSummary(Period usual, Period after) {
                     Work now = after.select(kind).total();
                     Work before = usual.select(kind).total();
                     return Math.round(now.all()) + " " + kind.noun() + ", " + formatFailures(now) + " failed"
-                            + (before.all() == 0 ? "" : " (before: " + formatFailures(before) + ")");
+                            + (before.all() == 0 ? "" : " (before: " + formatFailures(before) + ")")
+                            + remark.apply(kind);
                 })
                 .toList();
     }

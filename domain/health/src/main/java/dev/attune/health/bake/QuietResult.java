@@ -5,6 +5,7 @@ import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
+import dev.attune.health.work.WorkKind;
 import dev.attune.health.work.WorkProgress;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ final class QuietResult {
     private final List<String> otherTimers;
     private final OtherWorkSummary otherWork;
     private final boolean hasLog;
+    private final boolean isReporting;
 
     /** @param steps those since the write */
     QuietResult(Reference reference, List<Period> steps, TrafficLog log) {
@@ -35,16 +37,17 @@ final class QuietResult {
         this.otherTimers = log.listOtherTimers();
         this.otherWork = new OtherWorkSummary(usual, after);
         this.hasLog = log.hasLog();
+        this.isReporting = log.isReporting();
     }
 
     BakeVerdict decide() {
-        List<String> evidence = new ArrayList<>(otherWork.listEvidence());
+        List<String> evidence = new ArrayList<>(otherWork.listEvidence(this::explainErrors));
         Optional<String> shortage = findShortage();
         if (shortage.isEmpty())
             evidence.add(
                     0,
                     Math.round(after.total().all()) + " requests, " + describe(after.total()) + " (before: "
-                            + describe(usual.total()) + ")" + explainErrors());
+                            + describe(usual.total()) + ")" + explainErrors(WorkKind.REQUESTS));
         // Other work does not make up for requests that have stopped.
         boolean lacksEvidence = evidence.isEmpty() || reference.covers(Period.ALL);
         return findGap()
@@ -61,10 +64,10 @@ final class QuietResult {
     }
 
     /** A visible rise of the errors needs a word on why it is no harm. */
-    private String explainErrors() {
-        double before = Symptom.FAILS.measureShare(usual.total());
-        if (!(Symptom.FAILS.measureShare(after.total()) >= before + VISIBLE_RISE)) return "";
-        return Symptom.FAILS.measureShare(end.total()) < before + VISIBLE_RISE
+    private String explainErrors(WorkKind kind) {
+        double before = Symptom.FAILS.measureShare(usual.select(kind).total());
+        if (!(Symptom.FAILS.measureShare(after.select(kind).total()) >= before + VISIBLE_RISE)) return "";
+        return Symptom.FAILS.measureShare(end.select(kind).total()) < before + VISIBLE_RISE
                 ? "; the errors have ended, although the write stayed"
                 : "; the errors were too few or too brief for a report";
     }
@@ -74,6 +77,9 @@ final class QuietResult {
         Work now = after.total();
         if (after.incomplete() || usual.incomplete())
             return Optional.of("series were dropped, because the leader's memory for metrics is full");
+        // The steps before the rollback of another write are no evidence.
+        if (!end.isHeard() && isReporting && after.steps() < reference.stepsPerReport())
+            return Optional.of("a rollback left too little of its bake time");
         if (!end.isHeard()) return Optional.of("the application has stopped reporting");
         if (now.unknown() > LOST_SHARE * now.all())
             return Optional.of("the metric of the requests has no HTTP status, so failures are invisible");

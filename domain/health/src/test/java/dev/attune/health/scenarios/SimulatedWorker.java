@@ -158,8 +158,16 @@ final class SimulatedWorker {
 
     /** Runs one step of the bake time. */
     void check(Bake bake) {
+        check(bake, Bake.Reaction.PROTECT);
+    }
+
+    void check(Bake bake, Bake.Reaction reaction) {
         advance();
-        bake.check(log, Bake.Deaths.NONE, Bake.Reaction.PROTECT);
+        bake.check(log, Bake.Deaths.NONE, reaction);
+    }
+
+    void breakAll() {
+        Arrays.fill(isBroken, true);
     }
 
     void repair() {

@@ -172,7 +172,7 @@ final class WorkerScenariosTest {
         }
         System.out.println(RUNS + " writes that fail 40%: " + stopped + " stopped, or else " + undone + " undone");
         assertThat(misses).isEmpty();
-        assertThat(stopped).isGreaterThanOrEqualTo(RUNS * 9 / 10);
+        assertThat(stopped).isGreaterThanOrEqualTo(RUNS * 95 / 100);
     }
 
     /** Two of three instances consume a busy topic and a quiet one. A harmful value fails the quiet one. */
@@ -207,6 +207,80 @@ final class WorkerScenariosTest {
         worker.repair();
         for (int i = 0; i < 8; i++) worker.check(bake);
         assertThat(bake.finding()).isEmpty();
+    }
+
+    @Test
+    void aSuspectIsClearedWhenTheUndoOfAnotherOneHelps() {
+        SimulatedWorker worker = startConsumers(false, HISTORY);
+        Bake bake = worker.release(true);
+        bake.takeEffect(worker.log(), 2, worker.log().step(), Bake.DEFAULT_STEPS, false);
+        for (int i = 0; i < 8; i++) worker.check(bake);
+        assertThat(bake.finding().orElseThrow().suspects()).containsExactly(1L, 2L);
+
+        worker.repair();
+        bake.withdraw(1);
+        bake.takeEffect(worker.log(), 3, worker.log().step(), Bake.DEFAULT_STEPS, true);
+        for (int i = 0; i < 10; i++) worker.check(bake);
+        assertThat(bake.finding()).isEmpty();
+
+        worker.breakAll();
+        bake.takeEffect(worker.log(), 4, worker.log().step(), Bake.DEFAULT_STEPS, false);
+        for (int i = 0; i < 8; i++) worker.check(bake, Bake.Reaction.UNDO);
+        assertThat(bake.finding().orElseThrow().suspects()).containsExactly(4L);
+    }
+
+    @Test
+    void anUndoneWriteIsNoSuspectForTheHarmOfALaterOne() {
+        SimulatedWorker.Load load = (time, isBroken, timers) -> {
+            double failed = time < 0 ? 0 : time < 600 ? 4 : 10;
+            for (int i = 0; i < 2; i++) {
+                timers.record(
+                        i,
+                        "spring_rabbitmq_listener_seconds",
+                        Map.of("queue", "mails", "result", "failure"),
+                        failed,
+                        1);
+                timers.record(
+                        i,
+                        "spring_rabbitmq_listener_seconds",
+                        Map.of("queue", "mails", "result", "success"),
+                        10 - failed,
+                        1);
+            }
+        };
+        SimulatedWorker worker = new SimulatedWorker(2, load, false, HISTORY);
+        Bake bake = worker.release(true);
+        worker.runBake(bake);
+        assertThat(bake.chooseUndo().write()).hasValue(1);
+        bake.withdraw(1);
+        bake.takeEffect(worker.log(), 2, worker.log().step(), Bake.DEFAULT_STEPS, true);
+        while (worker.seconds() < 600) worker.check(bake);
+
+        bake.takeEffect(worker.log(), 3, worker.log().step(), Bake.DEFAULT_STEPS, false);
+        while (worker.seconds() < 690) worker.check(bake);
+        assertThat(bake.finding().orElseThrow().suspects()).containsExactly(3L);
+    }
+
+    @Test
+    void aRollbackAtTheEndOfTheBakeTimeIsNoSilence() {
+        SimulatedWorker worker = startConsumers(false, HISTORY);
+        Bake bake = worker.release(false);
+        for (int i = 0; i < Bake.DEFAULT_STEPS; i++) worker.check(bake);
+        bake.rollBack(2, worker.log().step(), Bake.DEFAULT_STEPS);
+
+        assertThat(worker.runBake(bake).detail()).isEqualTo("a rollback left too little of its bake time");
+    }
+
+    @Test
+    void noHarmSeenExplainsFailuresThatHaveEnded() {
+        SimulatedWorker.Load load = (time, isBroken, timers) -> {
+            String result = time > 30 && time < 60 ? "failure" : "success";
+            timers.record(0, "spring_kafka_listener_seconds", Map.of("name", "invoices-0", "result", result), 5, 1);
+        };
+        SimulatedWorker worker = new SimulatedWorker(2, load, false, HISTORY);
+
+        assertThat(worker.runBake(worker.release(false)).detail())
+                .contains("10% failed (before: 0%); the errors have ended, although the write stayed");
     }
 
     @Test

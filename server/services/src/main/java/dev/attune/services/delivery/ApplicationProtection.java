@@ -30,7 +30,7 @@ public record ApplicationProtection(TrafficSurvey.Application traffic, Connected
         Optional<String> gap = findGap();
         if (gap.isPresent()) return (isWatched() ? "only the bake time: it " : "it ") + gap.get();
         if (senders().hasOnlyLog())
-            return "a canary and the bake time, which see only its log (needed to see failing requests: request metrics, as from Actuator)";
+            return "a canary and the bake time, which so far see only its log (needed to see failures: metrics of its work, as from Actuator)";
         return readers.needsListeners()
                 ? "a canary and the bake time; its clients do not confirm a release"
                 : "a canary and the bake time";

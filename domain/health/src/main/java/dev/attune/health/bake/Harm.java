@@ -96,9 +96,9 @@ public record Harm(
         String figures =
                 kind == WorkKind.REQUESTS || symptom == Symptom.SLOWS ? describeRequests() : describeOtherWork();
         if (mayBeRetries)
-            figures += kind == WorkKind.MESSAGES
-                    ? ", but this may be one message that is being retried"
-                    : ", but this may be one operation that is being retried";
+            figures = kind == WorkKind.MESSAGES
+                    ? figures + ", but this may be one message that is being retried"
+                    : figures + ", but this may be one operation that is being retried";
         return instances.isEmpty() ? figures : "on " + describeInstances() + ", " + figures;
     }
 

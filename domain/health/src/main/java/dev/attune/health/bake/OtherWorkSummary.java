@@ -18,14 +18,15 @@ record OtherWorkSummary(Period usual, Period after) {
         return WorkKind.OTHERS.stream()
                 .filter(kind -> after.select(kind).total().done() >= SUCCESSES_MIN
                         && !after.select(kind).incomplete())
-                .map(kind -> {
-                    Work now = after.select(kind).total();
-                    Work before = usual.select(kind).total();
-                    return Math.round(now.all()) + " " + kind.noun() + ", " + formatFailures(now) + " failed"
-                            + (before.all() == 0 ? "" : " (before: " + formatFailures(before) + ")")
-                            + remark.apply(kind);
-                })
+                .map(kind -> describe(kind) + remark.apply(kind))
                 .toList();
+    }
+
+    private String describe(WorkKind kind) {
+        Work now = after.select(kind).total();
+        Work before = usual.select(kind).total();
+        return Math.round(now.all()) + " " + kind.noun() + ", " + formatFailures(now) + " failed"
+                + (before.all() == 0 ? "" : " (before: " + formatFailures(before) + ")");
     }
 
     private static String formatFailures(Work work) {

@@ -329,12 +329,20 @@ public final class Bake {
     }
 
     private Optional<HarmRule.Found> apply(HarmRule rule, TrafficLog log, List<Period> steps) {
-        if (undoStep == NEVER) return rule.find(log.errors());
+        if (undoStep == NEVER) return rule.find(log.errors()).filter(each -> !isLeftToStage(each.harm(), steps));
         if (!isUndoOverdue(log.step()))
-            return rule.find(log.errors()).filter(each -> hasCauseBesideUndo(each.harm(), steps));
+            return rule.find(log.errors())
+                    .filter(each -> hasCauseBesideUndo(each.harm(), steps) && !isLeftToStage(each.harm(), steps));
         return rule.findOnInstances()
                 .filter(each -> isLimited(each.harm(), steps))
                 .or(() -> rule.find(log.errors()));
+    }
+
+    /** The stage of a protected write judges its own canaries. Their harm says nothing about the writes before it. */
+    private boolean isLeftToStage(Harm harm, List<Period> steps) {
+        return finding == null
+                && changes.values().stream().anyMatch(each -> each.kind() == Kind.ON_CANARY)
+                && HarmSpread.movesAlone(harm, steps, reference);
     }
 
     /** Returns whether other instances serve requests. If none does, the application is harmed, and not some of its instances. */

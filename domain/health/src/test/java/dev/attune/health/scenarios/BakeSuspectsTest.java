@@ -66,13 +66,35 @@ final class BakeSuspectsTest {
     }
 
     @Test
-    void writeOnACanary_isASuspectForHarmToOneInstance() {
+    void harmToOneInstance_isLeftToTheStage_andReportedAfterIt() {
         start(x -> x.when(x.time > 0 && x.instance == 0, () -> x.answer("", 500, 1)));
         release();
         bake.begin(log, ON_CANARY, log.step(), true);
         runUntil(140);
+        assertThat(bake.finding()).isEmpty();
 
-        assertThat(listSuspects()).containsExactly(RELEASED, ON_CANARY);
+        bake.rollBack(ON_CANARY, log.step(), Bake.DEFAULT_STEPS);
+        runUntil(290);
+        assertThat(bake.finding().orElseThrow().harm().instances()).containsExactly("i0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 30})
+    void twoCanariesOfALaterWrite_areNoHarmOfTheWriteBeforeIt(int pause) {
+        int second = 90 + pause;
+        start(x -> x.when(
+                x.instance == 0
+                        ? x.time > 20 && x.time < 90
+                        : x.instance == 1 && x.time > second && x.time < second + 60,
+                () -> x.answer("", 500, 1)));
+        release();
+        runUntil(20);
+        bake.begin(log, ON_CANARY, log.step(), true);
+        while (shop.seconds() < 400) {
+            if (shop.seconds() == second + 60) bake.rollBack(ON_CANARY, log.step(), Bake.DEFAULT_STEPS);
+            runUntil(shop.seconds() + 10);
+            assertThat(bake.finding()).isEmpty();
+        }
     }
 
     @Test

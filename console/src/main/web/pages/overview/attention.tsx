@@ -133,17 +133,19 @@ function listPending({ environments, rejections, changes, rollouts, policies }: 
       action: t.review,
       to: at.change(change.environment, change.id),
     })),
-    ...rollouts.filter((rollout) => !isProtectedWrite(rollout) || rollout.stage > 1).map((rollout) => ({
-      status: rolloutStatus(rollout),
-      env: rollout.environment,
-      subject: describeFiles(rollout.files),
-      detail: [rollout.phase === "STAGE" && describeProgress(rollout), localize(rollout.reason) || rollout.message]
-        .filter(Boolean)
-        .join(" · "),
-      time: rollout.created,
-      action: t.open,
-      to: at.rollout(rollout.environment, rollout.number),
-    })),
+    ...rollouts
+      .filter((rollout) => !isProtectedWrite(rollout) || rollout.stage > 1)
+      .map((rollout) => ({
+        status: rolloutStatus(rollout),
+        env: rollout.environment,
+        subject: describeFiles(rollout.files),
+        detail: [rollout.phase === "STAGE" && describeProgress(rollout), localize(rollout.reason) || rollout.message]
+          .filter(Boolean)
+          .join(" · "),
+        time: rollout.created,
+        action: t.open,
+        to: at.rollout(rollout.environment, rollout.number),
+      })),
     ...policies.map((policy) => ({
       status: policyStatus(policy),
       env: policy.environment,

@@ -107,22 +107,22 @@ class ConsoleEditingIT extends ConsoleFixture {
 
     @Test
     void intendedEffect_isOfferedOnlyWhereHarmIsUndone_andRecorded() throws Exception {
-        server.put("guarded", "shop", "a.properties", "open=1\n");
-        String path = "envs/guarded/apps/shop/files/a.properties";
+        server.put("intent", "shop", "a.properties", "open=1\n");
+        String path = "envs/intent/apps/shop/files/a.properties";
         browser.open(path);
         setValue("open", "2");
         browser.click("Review and release");
-        browser.sees("Release to guarded");
+        browser.sees("Release to intent");
         assertThat(browser.text()).doesNotContain("The effect is intended");
 
-        rest().call("PUT", "/api/v1/envs/guarded/settings", "{\"protect\": true}");
+        rest().call("PUT", "/api/v1/envs/intent/settings", "{\"protect\": true}");
         browser.open(path);
         browser.click("Review and release");
         browser.click("The effect is intended, as with a maintenance page");
-        browser.confirm("Release to guarded");
+        browser.confirm("Release to intent");
         awaitContent(path, "open=2\n");
 
-        assertThat(rest().call("GET", "/api/v1/envs/guarded/history", "")).contains("\"intended\":true");
+        assertThat(rest().call("GET", "/api/v1/envs/intent/history", "")).contains("\"intended\":true");
     }
 
     @Test

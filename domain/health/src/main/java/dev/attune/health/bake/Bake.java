@@ -164,6 +164,7 @@ public final class Bake {
         if (hadRepair && !isRepair && known == null && finding == null && step > reference.step())
             replaceReference(log, step);
         refreshReference(log, step);
+        refreshOtherWork(log, step);
         hadRepair |= isRepair;
         return isRepair ? claimed.inIncident() : claimed;
     }
@@ -181,6 +182,20 @@ public final class Bake {
         if (finding != null || step - reference.step() <= (isPoor ? 0 : TrafficLog.HOUR_STEPS)) return;
         if (reference.isTooShort()) comparableFromStep = step;
         replaceReference(log, step);
+    }
+
+    /**
+     * Other work may have begun later than the requests, and would lack a reference for as long as writes follow each other. And a poison
+     * message that has arrived since the last write's time ended is already being retried.
+     */
+    private void refreshOtherWork(TrafficLog log, long step) {
+        if (finding != null || step <= reference.step()) return;
+        boolean isWatching = fromStep != NEVER || changes.values().stream().anyMatch(BakedChange::isOpen);
+        Reference fresh = log.readReference(step);
+        for (WorkKind kind : WorkKind.OTHERS) {
+            boolean isOutdated = !reference.select(kind).covers(Period.ALL) || (kind.isRetried() && !isWatching);
+            if (isOutdated && fresh.select(kind).covers(Period.ALL)) reference = reference.withKindOf(fresh, kind);
+        }
     }
 
     private void replaceReference(TrafficLog log, long step) {
@@ -496,7 +511,7 @@ public final class Bake {
     private BakeVerdict decideResult(BakedChange write, TrafficLog log) {
         if (finding != null) return BakeVerdict.notJudged("the application was already worse");
         if (reference.isTooShort() || write.step() < comparableFromStep)
-            return BakeVerdict.notJudged("too little history before the write, as after a change of leader");
+            return BakeVerdict.notJudged(BakeVerdict.TOO_LITTLE_HISTORY);
         long first = Math.max(write.step() + 1, fromStep == NEVER ? 0 : fromStep);
         List<Period> steps = log.readSince(first);
         if (write.excuse().isRepair() && !write.excuse().isIntended())

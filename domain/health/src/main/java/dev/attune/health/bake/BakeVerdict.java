@@ -8,6 +8,8 @@ import java.util.Locale;
  * @param detail the figures, or why there are none
  */
 public record BakeVerdict(Result result, String detail) {
+    static final String TOO_LITTLE_HISTORY = "too little history before the write, as after a change of leader";
+
     /** The results. The names are stored. */
     public enum Result {
         BAKING,

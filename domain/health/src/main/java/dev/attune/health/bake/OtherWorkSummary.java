@@ -1,6 +1,7 @@
 package dev.attune.health.bake;
 
 import dev.attune.health.work.Period;
+import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.Work;
 import dev.attune.health.work.WorkKind;
@@ -9,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Says what the work other than HTTP requests shows after a write that was not found harmful. Idle and unknown work shows nothing. */
-record OtherWorkSummary(Period usual, Period after) {
+record OtherWorkSummary(Reference reference, Period after) {
     private static final int SUCCESSES_MIN = 10;
     private static final int FAILURES_MIN = 5;
 
@@ -24,7 +25,7 @@ record OtherWorkSummary(Period usual, Period after) {
 
     private String describe(WorkKind kind) {
         Work now = after.select(kind).total();
-        Work before = usual.select(kind).total();
+        Work before = reference.usual().select(kind).total();
         return Math.round(now.all()) + " " + kind.noun() + ", " + formatFailures(now) + " failed"
                 + (before.all() == 0 ? "" : " (before: " + formatFailures(before) + ")");
     }
@@ -38,7 +39,7 @@ record OtherWorkSummary(Period usual, Period after) {
         for (WorkKind kind : WorkKind.OTHERS)
             for (String operation : after.select(kind).operations().names()) {
                 Work now = after.select(kind).get(operation);
-                Work before = usual.select(kind).get(operation);
+                Work before = reference.usual().select(kind).get(operation);
                 boolean failedBefore = before.errors() > before.done();
                 if (now.errors() >= FAILURES_MIN
                         && (now.done() == 0 || (now.errors() > now.done() && !failedBefore && !kind.isRetried())))
@@ -46,6 +47,15 @@ record OtherWorkSummary(Period usual, Period after) {
                             + kind.describe(operation.equals(Period.UNMATCHED) ? Period.ALL : operation)
                             + " failed, which began before the write or did not last");
             }
-        return Optional.empty();
+        return WorkKind.OTHERS.stream().anyMatch(this::failsWithoutReference)
+                ? Optional.of(BakeVerdict.TOO_LITTLE_HISTORY)
+                : Optional.empty();
+    }
+
+    private boolean failsWithoutReference(WorkKind kind) {
+        Work now = after.select(kind).total();
+        return !reference.select(kind).covers(Period.ALL)
+                && now.errors() >= FAILURES_MIN
+                && Symptom.FAILS.measureShare(now) >= HarmRule.INCIDENT_RISE;
     }
 }

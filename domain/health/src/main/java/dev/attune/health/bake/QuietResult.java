@@ -35,7 +35,7 @@ final class QuietResult {
         this.after = Period.sum(steps);
         this.end = Period.sumNewest(steps, HarmRule.LASTING_STEPS);
         this.otherTimers = log.listOtherTimers();
-        this.otherWork = new OtherWorkSummary(usual, after);
+        this.otherWork = new OtherWorkSummary(reference, after);
         this.hasLog = log.hasLog();
         this.isReporting = log.isReporting();
     }

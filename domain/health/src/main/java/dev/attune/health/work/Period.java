@@ -113,6 +113,13 @@ public record Period(
                 kinds.isEmpty() ? Map.of() : new EnumMap<>(kinds));
     }
 
+    Period withOther(WorkKind kind, Period period) {
+        Map<WorkKind, Period> kinds = new EnumMap<>(WorkKind.class);
+        kinds.putAll(others);
+        kinds.put(kind, period);
+        return withOthers(kinds);
+    }
+
     private Map<WorkKind, Period> mapOthers(UnaryOperator<Period> change) {
         Map<WorkKind, Period> changed = new EnumMap<>(WorkKind.class);
         others.forEach((kind, each) -> changed.put(kind, change.apply(each)));

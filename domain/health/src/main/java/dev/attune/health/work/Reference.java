@@ -73,6 +73,19 @@ public record Reference(
         return new Reference(step, other, other, stepSeconds, stepsPerReport, false, steady);
     }
 
+    /** Returns this reference with one kind of other work from another. */
+    public Reference withKindOf(Reference other, WorkKind kind) {
+        return new Reference(
+                step,
+                usual.withOther(kind, other.usual.select(kind)),
+                latest.withOther(kind, other.latest.select(kind)),
+                stepSeconds,
+                stepsPerReport,
+                longHistory,
+                steady,
+                steadyOperations);
+    }
+
     /** Returns the reference for a part of the application. */
     public Reference limitTo(UnaryOperator<Period> part) {
         return new Reference(

@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs both judges on consumers, RPC services and jobs. {@code -Dattune.runs=1000} sets the number of seeds. */
 final class WorkerScenariosTest {
@@ -141,6 +143,64 @@ final class WorkerScenariosTest {
         bake.takeEffect(worker.log(), 2, worker.log().step(), Bake.DEFAULT_STEPS, false);
         while (worker.seconds() < 690) worker.check(bake);
         assertThat(bake.chooseUndo().write()).hasValue(2L);
+    }
+
+    /** Two instances share a queue, from one time on. From another, they also retry a poison message. */
+    private static SimulatedWorker startMailer(int messagesFrom, int poisonFrom) {
+        SimulatedWorker.Load load = (time, isBroken, timers) -> {
+            String timer = "spring_rabbitmq_listener_seconds";
+            for (int i = 0; i < 2 && time >= messagesFrom; i++) {
+                timers.record(i, timer, Map.of("queue", "mails", "result", isBroken[i] ? "failure" : "success"), 2, 1);
+                if (time >= poisonFrom) timers.record(i, timer, Map.of("queue", "mails", "result", "failure"), 5, 1);
+            }
+        };
+        return new SimulatedWorker(2, load, true, HISTORY);
+    }
+
+    /** Makes a harmless write, and a second one at a later time. */
+    private static Bake writeTwice(SimulatedWorker worker, int time) {
+        Bake bake = worker.release(false);
+        while (worker.seconds() < time) worker.check(bake);
+        bake.takeEffect(worker.log(), 2, worker.log().step(), Bake.DEFAULT_STEPS, false);
+        return bake;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-100, 30})
+    void aWriteThatFailsEveryMessageIsNamed_althoughAnEarlierOneHadTooLittleHistoryOfThem(int messagesFrom) {
+        SimulatedWorker worker = startMailer(messagesFrom, Integer.MAX_VALUE);
+        Bake bake = writeTwice(worker, 240);
+        worker.breakAll();
+        while (worker.seconds() < 240 + 90) worker.check(bake);
+
+        assertThat(bake.chooseUndo().write()).hasValue(2L);
+    }
+
+    @Test
+    void aNewPoisonMessageIsReported_althoughAnEarlierWriteHadTooLittleHistoryOfMessages() {
+        SimulatedWorker worker = startMailer(-100, 330);
+        Bake bake = writeTwice(worker, 320);
+        while (worker.seconds() < 480) worker.check(bake);
+
+        assertThat(bake.finding().orElseThrow().harm().describe()).endsWith(RETRIES);
+        assertThat(bake.chooseUndo().write()).isEmpty();
+    }
+
+    @Test
+    void failuresWithTooLittleHistoryAreNoGoodNews() {
+        SimulatedWorker worker = startMailer(-100, 20);
+
+        assertThat(worker.runBake(worker.release(false)).detail()).startsWith("too little history before the write");
+    }
+
+    @Test
+    void aPoisonMessageFromBetweenTwoBakeTimesRaisesNothing() {
+        SimulatedWorker worker = startMailer(-HISTORY, 320);
+        Bake bake = writeTwice(worker, 400);
+        while (!bake.isOver()) {
+            worker.check(bake);
+            assertThat(bake.finding()).isEmpty();
+        }
     }
 
     @Test

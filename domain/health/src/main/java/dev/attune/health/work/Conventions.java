@@ -64,11 +64,7 @@ public final class Conventions {
             timer(CALLS, "grpc_server_processing_duration", WorkLabels::nameMethod, WorkLabels::readRpcStatus),
             // Spring's @Scheduled and GraphQL
             timer(RUNS, "tasks_scheduled_execution", WorkLabels::nameJob, WorkLabels::readSpringOutcome),
-            timer(
-                    QUERIES,
-                    "graphql_request",
-                    nameBy("type", "graphql_operation_type", "graphql_operation"),
-                    WorkLabels::readSpringOutcome),
+            timer(QUERIES, "graphql_request", WorkLabels::nameGraphQlType, WorkLabels::readSpringOutcome),
             // OpenTelemetry, and its older name for RPC
             timer(
                     MESSAGES,

@@ -46,6 +46,12 @@ final class WorkLabels {
         return "the job " + type.substring(type.lastIndexOf('.') + 1) + "." + find(labels, "code_function");
     }
 
+    /** Spring Boot 2.7 has no label for the type. */
+    static String nameGraphQlType(Map<String, String> labels) {
+        String type = find(labels, "graphql_operation_type", "graphql_operation");
+        return type.isEmpty() ? "the schema" : "the type " + type;
+    }
+
     /** Reads the {@code result} of Spring's plain timers, or else the {@code error} that every observation has. */
     static WorkOutcome readSpringResult(Map<String, String> labels) {
         String result = find(labels, "result", "error");

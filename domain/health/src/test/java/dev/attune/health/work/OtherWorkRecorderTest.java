@@ -56,6 +56,7 @@ final class OtherWorkRecorderTest {
             rpc_server_call_duration_seconds | rpc_system_name=dubbo rpc_method=B/C error_type=E | CALLS | the method B/C | FAILED
             rpc_server_duration_milliseconds | rpc_system=apache_dubbo rpc_service=B rpc_method=C | CALLS | the method B/C | UNKNOWN
             grpc_server_seconds | rpc_service=B rpc_method=C grpc_status_code=UNAUTHENTICATED | CALLS | the method B/C | REFUSED
+            graphql_request_seconds | outcome=ERROR | QUERIES | the schema | FAILED
             jobs_seconds | job=mail result=failed | OPERATIONS | the job mail | FAILED
             jobs_seconds | result=sent | OPERATIONS | jobs_seconds | DONE
             jobs_seconds | job=mail | OPERATIONS | the job mail | UNKNOWN

@@ -28,6 +28,7 @@
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-spring-boot-starter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-health</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-harness</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-test</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.amqp</groupId><artifactId>spring-rabbit</artifactId><scope>test</scope></dependency>
@@ -69,6 +70,19 @@
       <properties>
         <maven.test.skip>true</maven.test.skip>
       </properties>
+    </profile>
+    <!-- Only the profiles that run Kafka's broker download it. -->
+    <profile>
+      <id>full</id>
+      <dependencies>
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>rest</id>
+      <dependencies>
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><scope>test</scope></dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>

@@ -9,12 +9,9 @@ import static org.mockito.Mockito.mock;
 import com.rabbitmq.client.Channel;
 import dev.attune.client.signal.Signals;
 import dev.attune.health.work.Period;
-import dev.attune.health.work.TrafficLog;
-import dev.attune.health.work.TrafficRecorder;
 import dev.attune.health.work.Work;
 import dev.attune.health.work.WorkKind;
 import dev.attune.model.signal.Measurement;
-import dev.attune.signals.series.Steps;
 import dev.attune.spring.signal.JmsListenerTimer;
 import dev.attune.spring.signal.SignalMeterRegistry;
 import graphql.ExecutionInput;
@@ -83,7 +80,7 @@ import org.springframework.kafka.listener.MessageListener;
 import org.springframework.kafka.support.TopicPartitionOffset;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
-/** Lets each library do work twice and fail once, and reads its own timers as the server does. Only JMS has a real broker. */
+/** Lets each library do work twice and fail once, and reads its own timers as the server does. Only JMS has a broker here. */
 final class LibraryTimersTest {
     private static final String BAD = "bad";
     private static final List<String> INPUTS = List.of("good", "good", BAD);
@@ -114,16 +111,9 @@ final class LibraryTimersTest {
 
     /** Returns all work since the start. */
     private Period readWork() {
-        TrafficLog log = new TrafficLog(Steps.DEFAULT, 0);
-        TrafficRecorder recorder = new TrafficRecorder(log);
-        recorder.readOtherWork(
-                "a", List.of(Measurement.now("starts_total", Map.of(), Measurement.Counter.of(1))), true);
-        log.advanceTo(2);
         List<Measurement> report = new ArrayList<>(sent);
         meters.collect(report::add);
-        recorder.readOtherWork("a", report, true);
-        log.advanceTo(3);
-        return Period.sum(log.readRecent());
+        return ReportedWork.read(Map.of("a", report));
     }
 
     private void assertWork(WorkKind kind, String operation) {

@@ -1,5 +1,6 @@
 package dev.attune.services.rollouts;
 
+import dev.attune.api.rollouts.IntentAdvice;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.Cohort;
 import dev.attune.config.release.FileKeys;
@@ -198,7 +199,7 @@ final class TransitionWriter {
 
     private KeyspaceClient.Done writeMove(
             Rollout rollout, Transition.Move move, List<Transition.Part> parts, String who) {
-        RolloutRecord next = move.next();
+        RolloutRecord next = addAdvice(move);
         Optional<Transition.Part> ended = changes.ended(next);
         List<Transition.Part> all = new ArrayList<>(parts);
         ended.ifPresent(all::add);
@@ -225,10 +226,23 @@ final class TransitionWriter {
         return done;
     }
 
+    private static boolean stopsProtectedWrite(RolloutRecord next, @Nullable StopCause cause) {
+        return next.kind() == RolloutKind.PROTECTED_WRITE && (cause == StopCause.GUARD || cause == StopCause.FAILURE);
+    }
+
+    /** Returns the move's record. The guards name the command that repeats a write, but a rollback can also be decided without them. */
+    private static RolloutRecord addAdvice(Transition.Move move) {
+        RolloutRecord next = move.next();
+        if (!stopsProtectedWrite(next, move.cause())
+                || IntentAdvice.findCommand(next.reason()).isPresent()) return next;
+        return next.withReason(IntentAdvice.append(
+                Excerpts.truncate(next.reason(), RolloutRecord.REASON_MAX / 2),
+                IntentAdvice.retestRollout(next.environment(), next.number())));
+    }
+
     /** Returns the applications that have stopped a protected write, whose reason names their instances; empty if that is not known. */
     private static Set<String> listHarmed(Rollout rollout, RolloutRecord next, StopCause cause) {
-        if (next.kind() != RolloutKind.PROTECTED_WRITE || (cause != StopCause.GUARD && cause != StopCause.FAILURE))
-            return Set.of();
+        if (!stopsProtectedWrite(next, cause)) return Set.of();
         return rollout.targets().keySet().stream()
                 .filter(each -> next.reason().contains(each.toString()))
                 .map(InstanceRef::application)

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,23 @@ final class ProtectedEnvironmentIT {
                 .contains("intended")
                 .doesNotContain("worse: ");
         assertThat(ok("get " + file)).contains("status=302");
+    }
+
+    @Test
+    void rollbackThatNoGuardDecided_namesACommandThatRepeatsTheWrite() {
+        AtomicBoolean fails = new AtomicBoolean(true);
+        for (Config each : start("brittle", 3))
+            each.onChange(change -> {
+                if (fails.getAndSet(false)) throw new IllegalStateException("no connection");
+            });
+        String file = awaitBusy("brittle");
+
+        String output = attune.refused("", "set", file, "banner", "hello");
+
+        assertThat(output).contains("was rolled back", "no connection", "To test it again");
+        String advice = IntentAdvice.findCommand(output.strip()).orElseThrow();
+        assertThat(ok(advice.substring("attune ".length()))).contains(STAGE);
+        assertThat(ok("get " + file)).contains("banner=hello");
     }
 
     @Test
@@ -288,7 +306,8 @@ final class ProtectedEnvironmentIT {
         return "prod/" + application + "/app.properties";
     }
 
-    private void start(String application, int instances) {
+    private List<Config> start(String application, int instances) {
+        List<Config> started = new ArrayList<>();
         attune.ok("status=200\nbanner=welcome\nfeature=true\n", "put", toFile(application), "-f", "-");
         for (int i = 1; i <= instances; i++) {
             String name = application + "/i" + i;
@@ -301,7 +320,9 @@ final class ProtectedEnvironmentIT {
                 report.accept(measure("sum", status, 2));
                 if (instances == 1) reports.incrementAndGet();
             });
+            started.add(config);
         }
+        return started;
     }
 
     private static Measurement measure(String suffix, int status, double increase) {

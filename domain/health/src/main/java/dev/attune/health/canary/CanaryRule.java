@@ -31,6 +31,8 @@ public final class CanaryRule {
 
     private static final int LASTING_REPORTS = 3;
     private static final int PROMPT_REPORTS = 2;
+    // Two reports every 15 seconds. Slower ones do not show when harm began.
+    private static final int PROMPT_STEPS_MAX = 3;
     private static final int PROMPT_WORK_MIN = 10;
     private static final int FAILURES_MIN = 2;
     private static final double CHANCE_MAX = 0.01;
@@ -121,12 +123,14 @@ public final class CanaryRule {
                         || gross.findOnAll(period).isPresent());
     }
 
-    /** Returns whether gross harm began within 20 seconds, has not ended, and is confined to the canaries. */
+    /** Returns whether gross harm began within two reports, has not ended, and is confined to the canaries. */
     boolean isPromptAndConfined() {
-        if (reference.stepsPerReport() > 1 || steps.size() < PROMPT_REPORTS || others.isEmpty()) return false;
+        int perReport = reference.stepsPerReport();
+        int promptSteps = PROMPT_REPORTS + perReport - 1;
+        if (promptSteps > PROMPT_STEPS_MAX || steps.size() < promptSteps || others.isEmpty()) return false;
         GrossHarm gross = new GrossHarm(reference);
-        Period first = Period.sum(steps.subList(0, PROMPT_REPORTS));
-        Period last = steps.get(steps.size() - 1);
+        Period first = Period.sum(steps.subList(0, promptSteps));
+        Period last = Period.sumNewest(steps, perReport);
         return gross.findOn(canaries, first)
                         .filter(each ->
                                 each.count() >= PROMPT_WORK_MIN || each.symptom() == Symptom.UNREADY || hangs(first))

@@ -16,11 +16,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Protected writes in the shop of the guards' scenarios. {@code -Dattune.releases=1000} prints the tables of benchmarks.md. */
 final class CanaryJudgeTest {
     private static final int RELEASES = Integer.getInteger("attune.releases", 48);
     private static final int FIRST_SEED = Integer.getInteger("attune.seed", 0);
+    private static final int REPORT_SECONDS = Integer.getInteger("attune.reportSeconds", 10);
     private static final String ALL = "";
 
     /** @param isUndone whether the bake time undoes a write that was released */
@@ -91,9 +94,11 @@ final class CanaryJudgeTest {
         assertThat(shop.seconds()).isEqualTo(90);
     }
 
-    @Test
-    void promptHarmThatEndsWithTheUndo_needsNoSecondTest() {
-        var write = new SimulatedWrite(shop(20, x -> x.when(x.hasRelease, () -> x.answer(ALL, 302, 1))));
+    @ParameterizedTest
+    @ValueSource(ints = {10, 15})
+    void promptHarmThatEndsWithTheUndo_needsNoSecondTest(int reportSeconds) {
+        var write = new SimulatedWrite(
+                shop(20, x -> x.when(x.hasRelease, () -> x.answer(ALL, 302, 1))).reportingEvery(reportSeconds));
 
         assertThat(write.run())
                 .matches(each -> each.result() == Result.FAILED && each.reason().contains("redirect"));
@@ -196,7 +201,7 @@ final class CanaryJudgeTest {
         for (int seed = FIRST_SEED; seed < FIRST_SEED + writes; seed++) {
             RouteScenario scenario = scenarios.get(seed % scenarios.size());
             SplittableRandom random = new SplittableRandom(seed).split();
-            SimulatedShop shop = new SimulatedShop(scenario, size.apply(random), random);
+            SimulatedShop shop = new SimulatedShop(scenario, size.apply(random), random).reportingEvery(REPORT_SECONDS);
             if (!Boolean.getBoolean("attune.withoutGauges")) shop.with(Gauges.OF_THE_STARTER);
             SimulatedWrite write = new SimulatedWrite(shop);
             Ending ending = new Ending(scenario, write.run(), false, shop.seconds(), shop.countMostOut());

@@ -64,6 +64,7 @@ final class SimulatedShop {
     private final SplittableRandom gaugeRandom = new SplittableRandom(1);
     private final double[] stuck;
     private Gauges gauges = Gauges.NONE;
+    private int reportSeconds = STEP;
     // When each instance got the release, and when it lost it.
     private final int[] gotSeconds;
     private final int[] lostSeconds;
@@ -123,6 +124,11 @@ final class SimulatedShop {
 
     SimulatedShop with(Gauges reported) {
         gauges = reported;
+        return this;
+    }
+
+    SimulatedShop reportingEvery(int seconds) {
+        reportSeconds = seconds;
         return this;
     }
 
@@ -255,7 +261,10 @@ final class SimulatedShop {
 
     void advance() {
         if (now == 0) reference = log.readReference(step());
-        for (int i = 0; i < size.instances; i++) report(i, now + phases[i]);
+        for (int i = 0; i < size.instances; i++) {
+            int wait = Math.floorMod(phases[i] * reportSeconds / STEP - now, reportSeconds);
+            if (wait < STEP) report(i, now + wait);
+        }
         now += STEP;
         log.advanceTo(step());
     }
@@ -266,7 +275,7 @@ final class SimulatedShop {
                 .filter(each -> each.instance == instance)
                 .forEach(each -> totals.put(each, new double[2]));
         boolean isReady = true;
-        for (int time = at - STEP; time < at; time++) {
+        for (int time = at - reportSeconds; time < at; time++) {
             ShopSecond second = new ShopSecond(
                     instance,
                     time,
@@ -307,7 +316,7 @@ final class SimulatedShop {
         });
         increases.forEach((id, increase) -> store.offer("shop", new Sample.Increase(id, millis, increase), millis));
         reportGauges(
-                instance, totals.values().stream().mapToDouble(each -> each[1]).sum() / STEP, isReady);
+                instance, totals.values().stream().mapToDouble(each -> each[1]).sum() / reportSeconds, isReady);
     }
 
     private void noteState(String instance, ShopSecond second) {

@@ -47,8 +47,8 @@ public final class Bake {
     private boolean hadRepair;
     // The undos whose outcome an earlier leader has seen.
     private List<Long> inheritedUndos = List.of();
-    // The writes that become the suspects if taking the finding's tuning steps back does not help.
-    private List<Long> writesBehindSteps = List.of();
+    // The writes that become the suspects if taking the finding's suspects back does not help.
+    private List<Long> nextSuspects = List.of();
     // The finding's suspects that have been undone.
     private final SortedSet<Long> undoneSuspects = new TreeSet<>();
     // Earlier steps are no evidence: they came before the first write, an undo or a recovery.
@@ -228,8 +228,7 @@ public final class Bake {
     public void withdraw(long write) {
         BakedChange undone = changes.remove(write);
         if (finding != null && finding.suspects.contains(write)) undoneSuspects.add(write);
-        writesBehindSteps =
-                writesBehindSteps.stream().filter(each -> each != write).toList();
+        nextSuspects = nextSuspects.stream().filter(each -> each != write).toList();
         if (undone != null && !undone.judged())
             verdicts.put(write, BakeVerdict.notJudged("it was undone before its bake time ended"));
     }
@@ -242,15 +241,15 @@ public final class Bake {
 
     /** Makes the writes before the harm its suspects, in place of tuning steps. Returns false if there are none. */
     public boolean suspectWrites() {
-        if (finding == null || writesBehindSteps.isEmpty()) return false;
-        blameWritesBehindSteps(finding.harm, finding.step);
+        if (finding == null || nextSuspects.isEmpty()) return false;
+        blameNextSuspects(finding.harm, finding.step);
         return true;
     }
 
-    private void blameWritesBehindSteps(Harm harm, long foundStep) {
-        finding = new Finding(harm, writesBehindSteps, foundStep, false);
-        writesBehindSteps.forEach(each -> markWorse(each, harm.describe()));
-        writesBehindSteps = List.of();
+    private void blameNextSuspects(Harm harm, long foundStep) {
+        finding = new Finding(harm, nextSuspects, foundStep, false);
+        nextSuspects.forEach(each -> markWorse(each, harm.describe()));
+        nextSuspects = List.of();
         undoStep = NEVER;
     }
 
@@ -263,7 +262,7 @@ public final class Bake {
     }
 
     private void put(long number, BakedChange change) {
-        changes.put(number, change);
+        changes.merge(number, change, BakedChange::continueAs);
         if (changes.size() <= CHANGES_MAX) return;
         long oldest = changes.entrySet().stream()
                 .min(Comparator.comparing(each -> each.getValue().kind() != Kind.TUNING_STEP))
@@ -344,13 +343,20 @@ public final class Bake {
     }
 
     private Optional<HarmRule.Found> apply(HarmRule rule, TrafficLog log, List<Period> steps) {
-        if (undoStep == NEVER) return rule.find(log.errors()).filter(each -> !isLeftToStage(each.harm(), steps));
-        if (!isUndoOverdue(log.step()))
-            return rule.find(log.errors())
-                    .filter(each -> hasCauseBesideUndo(each.harm(), steps) && !isLeftToStage(each.harm(), steps));
-        return rule.findOnInstances()
-                .filter(each -> isLimited(each.harm(), steps))
-                .or(() -> rule.find(log.errors()));
+        boolean isOverdue = isUndoOverdue(log.step());
+        Optional<HarmRule.Found> remaining = isOverdue ? rule.findOnInstances() : Optional.empty();
+        return remaining
+                .filter(each -> isLimited(each.harm(), steps) && mayOutlastUndo(each, log))
+                .or(() -> rule.find(log.errors())
+                        .filter(each -> undoStep == NEVER || isOverdue || hasCauseBesideUndo(each.harm(), steps))
+                        .filter(each -> !isLeftToStage(each.harm(), steps)));
+    }
+
+    /** Single instances are judged only for an undo. A later write must not be blamed for one that is stopped. */
+    private boolean mayOutlastUndo(HarmRule.Found found, TrafficLog log) {
+        return finding != null
+                || !hasWriteSinceUndo()
+                || Sighting.of(found, log.step() - 1).onsetStep() <= undoStep + TrafficLog.MINUTE_STEPS;
     }
 
     /** The stage of a protected write judges its own canaries. Their harm says nothing about the writes before it. */
@@ -406,8 +412,8 @@ public final class Bake {
                 harm.symptom() != Symptom.DIES && !recent.tuningSteps().isEmpty();
         if (suspectsSteps) {
             suspects.addAll(recent.tuningSteps());
-            writesBehindSteps = recent.writes();
-        }
+            nextSuspects = recent.writes();
+        } else if (!recent.testedWrites().isEmpty()) nextSuspects = recent.testedWrites();
         if (!suspectsSteps || reaction == Reaction.REPORT || !recent.onlyStepsArePrompt())
             suspects.addAll(recent.writes());
         if (!undoneSuspects.containsAll(suspects)) suspects.removeAll(undoneSuspects);
@@ -443,7 +449,7 @@ public final class Bake {
                                 each.getValue().kind() == Kind.RELEASED && open.suspects.contains(each.getKey()));
             finding = null;
             undoneSuspects.clear();
-            writesBehindSteps = List.of();
+            nextSuspects = List.of();
             fromStep = Math.max(fromStep, now - TrafficLog.MINUTE_STEPS);
             // The next write that causes these errors must be noticed too.
             if (recovered) log.errors().forgetSince(reference.step());
@@ -455,8 +461,8 @@ public final class Bake {
                     findHarm(log, steps, deaths, reaction).map(Sighting::harm).orElse(null);
             // Without new evidence, the application may only be too quiet to show its recovery.
             if (harm == null && (open.harm.symptom() != Symptom.DIES || deaths.hasInstances)) return;
-            if (harm != null && reaction != Reaction.REPORT && !writesBehindSteps.isEmpty()) {
-                blameWritesBehindSteps(harm, open.step);
+            if (harm != null && reaction != Reaction.REPORT && !nextSuspects.isEmpty()) {
+                blameNextSuspects(harm, open.step);
                 return;
             }
             finding = new Finding(harm == null ? open.harm : harm, open.suspects, open.step, true);
@@ -608,7 +614,7 @@ public final class Bake {
     /** Returns whether a write or a tuning step is recent, in progress or a suspect. */
     public boolean concerns(long number) {
         return changes.containsKey(number)
-                || writesBehindSteps.contains(number)
+                || nextSuspects.contains(number)
                 || (finding != null && finding.suspects.contains(number));
     }
 

@@ -6,9 +6,11 @@ package dev.attune.health.bake;
  * @param step when it took effect, or began
  * @param endStep the end of its time; {@link Long#MAX_VALUE} while it is in progress
  * @param judged whether it needs no further verdict, unless it becomes a suspect
+ * @param hadCanary whether a canary got it before the other instances
  * @param worsened whether it is a repair with which the application got clearly worse
  */
-record BakedChange(Kind kind, long step, long endStep, boolean judged, WriteExcuse excuse, boolean worsened) {
+record BakedChange(
+        Kind kind, long step, long endStep, boolean judged, WriteExcuse excuse, boolean hadCanary, boolean worsened) {
     enum Kind {
         /** Only one instance has it. */
         ON_CANARY,
@@ -21,7 +23,7 @@ record BakedChange(Kind kind, long step, long endStep, boolean judged, WriteExcu
     }
 
     BakedChange(Kind kind, long step, long endStep, boolean judged, WriteExcuse excuse) {
-        this(kind, step, endStep, judged, excuse, false);
+        this(kind, step, endStep, judged, excuse, kind == Kind.ON_CANARY, false);
     }
 
     boolean isOpen() {
@@ -39,10 +41,22 @@ record BakedChange(Kind kind, long step, long endStep, boolean judged, WriteExcu
     }
 
     BakedChange markJudged() {
-        return new BakedChange(kind, step, endStep, true, excuse, worsened);
+        return new BakedChange(kind, step, endStep, true, excuse, hadCanary, worsened);
     }
 
     BakedChange markWorsened() {
-        return new BakedChange(kind, step, endStep, judged, excuse, true);
+        return new BakedChange(kind, step, endStep, judged, excuse, hadCanary, true);
+    }
+
+    /** Returns the next state of the same change. */
+    BakedChange continueAs(BakedChange next) {
+        return new BakedChange(
+                next.kind,
+                next.step,
+                next.endStep,
+                next.judged,
+                next.excuse,
+                hadCanary || next.hadCanary,
+                next.worsened);
     }
 }

@@ -7,10 +7,11 @@ import java.util.Map;
 /**
  * The changes that may have caused some harm, each list oldest first.
  *
+ * @param testedWrites those that are left out of the writes, because they passed a canary and the harm came with a later write that had none
  * @param tuningSteps those after which the harm began within 30 seconds. A policy may take a step every minute, so an earlier one says little
  * @param onlyStepsArePrompt whether the harm began that soon after a step, and after no write
  */
-record Suspects(List<Long> writes, List<Long> tuningSteps, boolean onlyStepsArePrompt) {
+record Suspects(List<Long> writes, List<Long> testedWrites, List<Long> tuningSteps, boolean onlyStepsArePrompt) {
     private static final int PROMPT_STEPS = 3;
 
     /**
@@ -44,8 +45,24 @@ record Suspects(List<Long> writes, List<Long> tuningSteps, boolean onlyStepsAreP
         if ((isWidespread && hasOtherCause)
                 || changes.values().stream().anyMatch(each -> each.excuse().isRepair()))
             before.values().removeIf(each -> each.kind() == BakedChange.Kind.ON_CANARY);
+        List<Long> tested = clearsEarlier ? listTested(before, onset) : List.of();
+        tested.forEach(before::remove);
         return new Suspects(
-                List.copyOf(before.keySet()), tuningSteps, !tuningSteps.isEmpty() && !hasPrompt(before, onset));
+                List.copyOf(before.keySet()), tested, tuningSteps, !tuningSteps.isEmpty() && !hasPrompt(before, onset));
+    }
+
+    private static List<Long> listTested(Map<Long, BakedChange> writes, long onset) {
+        long untestedStep = writes.values().stream()
+                .filter(each -> !each.hadCanary() && onset - each.step() <= PROMPT_STEPS)
+                .mapToLong(BakedChange::step)
+                .max()
+                .orElse(Long.MIN_VALUE);
+        return writes.entrySet().stream()
+                .filter(each -> each.getValue().kind() == BakedChange.Kind.RELEASED
+                        && each.getValue().hadCanary()
+                        && each.getValue().step() <= untestedStep)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private static boolean hasPrompt(Map<Long, BakedChange> writes, long onset) {

@@ -3,12 +3,14 @@ package dev.attune.health.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.health.bake.Bake;
+import dev.attune.health.bake.BakeVerdict;
 import dev.attune.health.work.TrafficLog;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which of several changes a protected environment blames. Instance 0 of three is the canary. */
@@ -16,6 +18,7 @@ final class BakeSuspectsTest {
     private static final long RELEASED = 1;
     private static final long ON_CANARY = 2;
     private static final long TUNING_STEP = 3;
+    private static final long EARLIER = 4;
 
     private SimulatedShop shop;
     private TrafficLog log;
@@ -79,22 +82,86 @@ final class BakeSuspectsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {10, 30})
-    void twoCanariesOfALaterWrite_areNoHarmOfTheWriteBeforeIt(int pause) {
-        int second = 90 + pause;
+    @CsvSource({"10, false", "30, false", "10, true", "30, true"})
+    void twoCanariesOfALaterWrite_areNoHarmOfTheWriteBeforeIt(int pause, boolean followsRollback) {
+        int second = 240 + pause;
         start(x -> x.when(
                 x.instance == 0
-                        ? x.time > 20 && x.time < 90
+                        ? x.time > 170 && x.time < 240
                         : x.instance == 1 && x.time > second && x.time < second + 60,
                 () -> x.answer("", 500, 1)));
+        if (followsRollback) rollBackEarlierWrite();
+        runUntil(150);
         release();
-        runUntil(20);
+        runUntil(170);
         bake.begin(log, ON_CANARY, log.step(), true);
-        while (shop.seconds() < 400) {
+        while (shop.seconds() < 550) {
             if (shop.seconds() == second + 60) bake.rollBack(ON_CANARY, log.step(), Bake.DEFAULT_STEPS);
             runUntil(shop.seconds() + 10);
             assertThat(bake.finding()).isEmpty();
         }
+    }
+
+    @Test
+    void instanceThatStopsLongAfterARollback_isNoHarmOfALaterWrite() {
+        start(x -> x.when(x.time > 170 && x.instance == 1, () -> x.multiplyLoad(0)));
+        rollBackEarlierWrite();
+        runUntil(150);
+        release();
+        runUntil(400);
+
+        assertThat(bake.finding()).isEmpty();
+    }
+
+    @Test
+    void canaryThatStaysSilentAfterItsRollback_isReportedBesideALaterWrite() {
+        start(x -> x.when(x.time > 0 && x.instance == 0, () -> x.multiplyLoad(0)));
+        rollBackEarlierWrite();
+        runUntil(30);
+        release();
+        runUntil(200);
+
+        assertThat(bake.finding().orElseThrow().harm().instances()).containsExactly("i0");
+    }
+
+    private void rollBackEarlierWrite() {
+        bake.begin(log, EARLIER, log.step(), true);
+        bake.rollBack(EARLIER, log.step(), Bake.DEFAULT_STEPS);
+    }
+
+    @Test
+    void writeThatPassedItsCanary_isASuspectOnlyIfUndoingAnUntestedOneDoesNotHelp() {
+        start(x -> x.when(x.time > 90, () -> x.answer("", 500, 1)));
+        passCanary();
+        release();
+        runUntil(170);
+        assertThat(bake.chooseUndo().write()).hasValue(RELEASED);
+        assertThat(bake.takeVerdicts().get(ON_CANARY).result()).isEqualTo(BakeVerdict.Result.BAKING);
+
+        bake.takeEffect(log, EARLIER, log.step(), Bake.DEFAULT_STEPS, true);
+        bake.withdraw(RELEASED);
+        runUntil(310);
+        assertThat(listSuspects()).containsExactly(ON_CANARY);
+    }
+
+    @Test
+    void writeThatPassedItsCanary_staysASuspectBesideAnEarlierOne() {
+        start(x -> x.when(x.time > 90, () -> x.answer("", 500, 1)));
+        bake.begin(log, ON_CANARY, log.step(), true);
+        runUntil(70);
+        release();
+        runUntil(90);
+        bake.takeEffect(log, ON_CANARY, log.step(), Bake.DEFAULT_STEPS, false);
+        runUntil(170);
+
+        assertThat(listSuspects()).containsExactly(RELEASED, ON_CANARY);
+    }
+
+    private void passCanary() {
+        bake.begin(log, ON_CANARY, log.step(), true);
+        runUntil(90);
+        bake.begin(log, ON_CANARY, log.step(), false);
+        bake.takeEffect(log, ON_CANARY, log.step(), Bake.DEFAULT_STEPS, false);
     }
 
     @Test

@@ -20,6 +20,10 @@ const isFailedTest = (rollout: Rollout, index: number) => isProtectedWrite(rollo
 const isWithdrawn = (rollout: Rollout) =>
   isProtectedWrite(rollout) && /^the (first test failed|test begins again)/.test(rollout.reason);
 
+/** Gross harm stops a write before its second test begins. */
+const isStoppedByFirstTest = (rollout: Rollout) =>
+  isProtectedWrite(rollout) && rollout.reason.startsWith("it was stopped ");
+
 /** The steps of a rollout, with the progress of the current one. */
 export function Stages({ rollout }: { rollout: Rollout }) {
   const now = useNow(1_000);
@@ -67,7 +71,8 @@ function listSteps(rollout: Rollout): Step[] {
   if (strategy === "atomic") return ATOMIC_PHASES.map((phase) => ({ name: t.atomicSteps[phase] }));
   const all = t.allInstances;
   let reached = 1;
-  const steps = stages.map(({ count, percent = 0, seconds, judged }, index) => {
+  const planned = isStoppedByFirstTest(rollout) ? stages.slice(0, 1) : stages;
+  const steps = planned.map(({ count, percent = 0, seconds, judged }, index) => {
     if (isProtectedWrite(rollout)) return { name: index ? t.secondTest : t.canaryTest, millis: seconds * 1000, judged };
     // A stage never has fewer instances than the one before it.
     reached = Math.min(targets, Math.max(reached, count || Math.floor((targets * percent) / 100)));

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  */
 record RecoveryWait(Reference before, List<Period> steps) {
     private static final int STEPS_MIN = 3;
+    // A late report can leave one step empty.
+    private static final int GAP_STEPS_MIN = 2;
     // In a large fleet, some instance always looks sick.
     private static final int INSTANCES_PER_TOLERATED = 10;
 
@@ -57,7 +59,7 @@ record RecoveryWait(Reference before, List<Period> steps) {
     /** Returns an instance that has stopped or started within a minute. A deployment would end the next test too, unless it takes too long to wait for. */
     Optional<String> findRestart() {
         if (steps.size() >= CanaryRule.DEADLINE_STEPS) return Optional.empty();
-        int gap = before.stepsPerReport() + 1;
+        int gap = Math.max(GAP_STEPS_MIN, before.stepsPerReport());
         List<Period> minute = Period.takeNewest(steps, TrafficLog.MINUTE_STEPS);
         List<String> names = Period.sum(minute).instances().names();
         return names.stream()

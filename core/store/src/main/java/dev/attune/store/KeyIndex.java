@@ -5,10 +5,8 @@ import dev.attune.model.kv.KeyRange;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -24,7 +22,7 @@ final class KeyIndex {
     // entries.
     private static final int KEY_OVERHEAD_BYTES = 156;
 
-    private final Map<Bytes, KeyHistory> byKey = new HashMap<>();
+    private final KeyTable byKey = new KeyTable();
     private final OrderedKeys live = new OrderedKeys();
     private final OrderedKeys deleted = new OrderedKeys();
     // Each key once, however often it changes.
@@ -101,7 +99,7 @@ final class KeyIndex {
 
     private KeyHistory create(Bytes key) {
         KeyHistory history = new KeyHistory(key);
-        byKey.put(key, history);
+        byKey.add(history);
         heapBytes += KEY_OVERHEAD_BYTES + key.size();
         return history;
     }
@@ -128,7 +126,7 @@ final class KeyIndex {
         history.dropOldest(entries);
         historyBytes += history.olderBytes();
         if (history.count() == 0) {
-            byKey.remove(history.key());
+            byKey.remove(history);
             heapBytes -= KEY_OVERHEAD_BYTES + history.key().size();
             deleted.remove(history);
         }

@@ -2,6 +2,7 @@ package dev.attune.storage.log;
 
 import dev.attune.storage.disk.Disk;
 import dev.attune.storage.disk.DiskFile;
+import dev.attune.storage.disk.LargeFileOutput;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -120,9 +121,10 @@ final class SegmentReserve implements Closeable {
         DiskFile file = disk.create(path);
         try (file) {
             ByteBuffer zeros = ByteBuffer.allocateDirect((int) Math.min(bytes, ZEROS_BYTES));
+            LargeFileOutput out = new LargeFileOutput(file);
             for (long at = 0; at < bytes; at += zeros.limit()) {
                 zeros.position(0).limit((int) Math.min(bytes - at, ZEROS_BYTES));
-                file.write(zeros, at);
+                out.write(zeros);
             }
             file.force();
         } catch (IOException e) {

@@ -131,7 +131,7 @@ public final class MvRevisionStore implements RevisionStore {
             Path file, RevisionOptions options, DiskRoom room, Closeable lock, TrustFile trust) {
         MVStore store = null;
         try {
-            UnsyncedFileStore pages = new UnsyncedFileStore(options.cacheMebibytes());
+            BackgroundSyncFileStore pages = new BackgroundSyncFileStore(options.cacheMebibytes());
             pages.open(file.toAbsolutePath().toString(), false, null);
             store = new MVStore.Builder()
                     .adoptFileStore(pages)
@@ -357,7 +357,7 @@ public final class MvRevisionStore implements RevisionStore {
     }
 
     private void runDurably(Runnable call) {
-        ((UnsyncedFileStore) (Object) store.getFileStore()).runDurably(call);
+        ((BackgroundSyncFileStore) (Object) store.getFileStore()).runDurably(call);
     }
 
     private void release() {

@@ -1,7 +1,5 @@
 package dev.attune.storage.revisions;
 
-import dev.attune.consensus.BufferSizes;
-
 /**
  * The limits of an {@link MvRevisionStore}.
  *
@@ -18,12 +16,16 @@ public record RevisionOptions(int cacheMebibytes, int writeBytes, int writeBatch
     }
 
     /**
-     * Returns the defaults: a cache of up to 16 MiB, and a write after 256 KiB or 20,000 batches. The apply thread
-     * waits while pages are written: at most 3 ms per commit with 256 KiB, but up to 28 ms with 2 MiB, for a file only
+     * Returns the defaults: a cache of 4 MiB, and a write after 256 KiB or 20,000 batches.
+     *
+     * <p>The kernel caches the file too. Every written page passes through this cache, and in a larger one it would live long enough to
+     * reach the old generation.
+     *
+     * <p>The apply thread waits while pages are written: at most 3 ms per commit with 256 KiB, but up to 28 ms with 2 MiB, for a file only
      * 9% smaller.
      */
     public static RevisionOptions defaults() {
-        return new RevisionOptions(BufferSizes.scaleToHeap(16), 256 << 10, 20_000);
+        return new RevisionOptions(4, 256 << 10, 20_000);
     }
 
     private static void check(String name, int value, int min, int max) {

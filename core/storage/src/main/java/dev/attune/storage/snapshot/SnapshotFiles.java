@@ -3,6 +3,7 @@ package dev.attune.storage.snapshot;
 import dev.attune.storage.disk.Disk;
 import dev.attune.storage.disk.DiskFile;
 import dev.attune.storage.disk.FileDisk;
+import dev.attune.storage.disk.LargeFileOutput;
 import dev.attune.storage.disk.NumberedNames;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -112,7 +113,7 @@ public final class SnapshotFiles {
         disk.delete(temporary);
         try {
             try (DiskFile target = disk.create(temporary)) {
-                CheckedSnapshotWriter writer = new CheckedSnapshotWriter(new FileOutput(target), header);
+                CheckedSnapshotWriter writer = new CheckedSnapshotWriter(new LargeFileOutput(target), header);
                 content.writeTo(writer);
                 writer.finish();
                 target.force();
@@ -153,26 +154,6 @@ public final class SnapshotFiles {
     public interface Content {
         /** Writes all of it to {@code out}, which it does not close. */
         void writeTo(OutputStream out) throws IOException;
-    }
-
-    private static final class FileOutput extends OutputStream {
-        private final DiskFile file;
-        private long position;
-
-        FileOutput(DiskFile file) {
-            this.file = file;
-        }
-
-        @Override
-        public void write(int value) throws IOException {
-            write(new byte[] {(byte) value}, 0, 1);
-        }
-
-        @Override
-        public void write(byte[] bytes, int offset, int length) throws IOException {
-            file.write(ByteBuffer.wrap(bytes, offset, length), position);
-            position += length;
-        }
     }
 
     private static final class FileInput extends InputStream {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.storage.disk.CrashDisk;
+import dev.attune.storage.disk.LargeFileOutput;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,6 +37,23 @@ final class SnapshotFilesTest {
             assertThat(reader.header()).isEqualTo(new SnapshotHeader("cluster-1", 42, 7));
             assertThat(reader.readAllBytes()).isEqualTo(content);
         }
+    }
+
+    @Test
+    void largeSnapshot_reachesTheDiskInSteps() throws IOException {
+        CrashDisk disk = new CrashDisk();
+        SnapshotFiles.open(disk, directory)
+                .write(new SnapshotHeader("c", 1, 1), out -> out.write(new byte[3 * LargeFileOutput.STEP_BYTES]));
+
+        long unsynced = 0;
+        long most = 0;
+        for (CrashDisk.Change change : disk.changes()) {
+            if (change instanceof CrashDisk.Change.Write write) unsynced += write.bytes().length;
+            if (change instanceof CrashDisk.Change.Force) unsynced = 0;
+            most = Math.max(most, unsynced);
+        }
+        assertThat(most).isBetween((long) LargeFileOutput.STEP_BYTES, LargeFileOutput.STEP_BYTES + (1L << 20));
+        assertThat(unsynced).isZero();
     }
 
     @Test

@@ -55,26 +55,26 @@ use_server_options() {
   [ "$java_major" -gt 21 ] || flags+=(-XX:PerfDataSamplingInterval=1000)
 }
 
-# The serial collector gives the smallest process, but its full collections stop a node for
-# longer the more data it holds. Above the default heap, they could outlast the election timeout, so G1 collects concurrently.
+# The serial collector makes the best use of a small heap. But its full collections stop a node for longer the more data it holds, and
+# under a CPU limit they could outlast the election timeout. G1 collects concurrently.
 add_heap_options() {
   local mebibytes collector=-XX:+UseG1GC size=("-Xmx$1")
   [[ $1 != *% ]] || size=("-XX:MaxRAMPercentage=${1%\%}" "-XX:MinRAMPercentage=${1%\%}")
   measure_heap "$1" "${size[@]}"
-  ((mebibytes > 512)) || collector=-XX:+UseSerialGC
+  ((mebibytes >= 256)) || collector=-XX:+UseSerialGC
   collector=${chosen_collector:-$collector}
   flags+=("$collector" "${size[@]}")
   if [[ $collector == *G1* ]]; then
     add_g1_options
-  elif [[ $collector == *Serial* ]] && ((mebibytes <= 512)); then
-    if ((mebibytes >= 256)); then add_options server-default-heap; else add_options server-small-heap; fi
+  elif [[ $collector == *Serial* ]] && ((mebibytes < 256)); then
+    add_options server-small-heap
   fi
 }
 
 # Leaves out what the user has set. The two free ratios must fit each other, so either replaces both.
 add_g1_options() {
   local name own='^$'
-  for name in MaxGCPauseMillis GCTimeRatio G1ExpandByPercentOfAvailable HeapFreeRatio; do [[ $user_options != *$name=* ]] || own+="|$name"; done
+  for name in MaxGCPauseMillis TenuringThreshold GCTimeRatio G1ExpandByPercentOfAvailable HeapFreeRatio; do [[ $user_options != *$name=* ]] || own+="|$name"; done
   add_options server-g1 "$own"
 }
 

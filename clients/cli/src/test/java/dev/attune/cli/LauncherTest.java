@@ -209,11 +209,11 @@ final class LauncherTest {
     }
 
     @Test
-    void largeHeap_getsAConcurrentCollector() throws Exception {
-        for (String heap : List.of("128m", "512M", "10%"))
+    void everyHeapButASmallOne_getsAConcurrentCollector() throws Exception {
+        for (String heap : List.of("128m", "255M", "2%"))
             assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_HEAP", heap), "server"))
                     .contains("UseSerialGC");
-        for (String heap : List.of("1G", "600m", "75%"))
+        for (String heap : List.of("256m", "512M", "1G", "75%"))
             assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_HEAP", heap), "server"))
                     .contains("UseG1GC")
                     .doesNotContain("UseSerialGC");
@@ -235,8 +235,8 @@ final class LauncherTest {
     void collectorInAVariableOfTheJvm_isTheOnlyOne() throws Exception {
         for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"))
             for (String command : List.of("server", "list", "simulate"))
-                assertThat(startWithPath(pathWithJdk(), Map.of(variable, "-Xss1m -XX:+UseG1GC"), command))
-                        .doesNotContain("UseSerialGC", "UseParallelGC");
+                assertThat(startWithPath(pathWithJdk(), Map.of(variable, "-Xss1m -XX:+UseZGC"), command))
+                        .doesNotContain("UseSerialGC", "UseG1GC", "UseParallelGC");
     }
 
     @Test
@@ -253,7 +253,7 @@ final class LauncherTest {
             for (String command : List.of("server", "list"))
                 assertThat(startWithPath(pathWithJdk(), variable, command))
                         .contains("UseParallelGC")
-                        .doesNotContain("UseSerialGC", "UseZGC");
+                        .doesNotContain("UseSerialGC", "UseG1GC", "UseZGC");
     }
 
     @Test
@@ -261,7 +261,7 @@ final class LauncherTest {
         Path loop = Files.writeString(folder.resolve("loop"), "@" + folder.resolve("loop"));
 
         assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_JAVA_OPTS", "@missing @" + loop), "server"))
-                .contains("UseSerialGC", "@missing");
+                .contains("UseG1GC", "@missing");
     }
 
     @Test
@@ -293,10 +293,10 @@ final class LauncherTest {
     }
 
     @Test
-    void collectorInJavaOptions_replacesTheSerialCollectorAndItsSizes() throws Exception {
-        assertThat(startWithPath(pathWithJdk(), Map.of(), "server")).contains("UseSerialGC", "-Xmn");
-        assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_JAVA_OPTS", "-XX:+UseG1GC"), "server"))
-                .contains("UseG1GC")
-                .doesNotContain("UseSerialGC", "-Xmn");
+    void collectorInJavaOptions_replacesG1AndItsOptions() throws Exception {
+        assertThat(startWithPath(pathWithJdk(), Map.of(), "server")).contains("UseG1GC", "MaxGCPauseMillis");
+        assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_JAVA_OPTS", "-XX:+UseSerialGC"), "server"))
+                .contains("UseSerialGC")
+                .doesNotContain("UseG1GC", "MaxGCPauseMillis");
     }
 }

@@ -4,27 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.client.AttuneClient;
-import dev.attune.client.config.Config;
 import dev.attune.harness.load.SpringMeters;
 import dev.attune.harness.rest.RestClient;
-import dev.attune.model.config.InstanceSpec;
-import dev.attune.model.signal.Measurement;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.Consumer;
 
 /**
  * Guards and a pool policy on a large fleet, in real time. SDK instances report the meters of a Spring service to a running node. Up to 20
@@ -45,15 +37,13 @@ public final class CompanyLoad {
             spec: {preset: connection-pool, mode: auto, envelope: [4, 1000]}
             """;
     private static final int TRIED_MAX = 20;
-    private static final int INSTANCES_PER_CLIENT = 25;
     private static final int STAGE_SECONDS = 120;
     private static final int PATIENCE_SECONDS = 420;
     private static final int ROUND_SECONDS = 240;
     private static final double MIB = 1 << 20;
 
     private final RestClient api;
-    private final Map<String, Config> firstInstances = new ConcurrentHashMap<>();
-    private final Set<String> starved = ConcurrentHashMap.newKeySet();
+    private final SpringFleet fleet = new SpringFleet();
     private final Map<String, List<Long>> secondsByResult = new TreeMap<>();
 
     private CompanyLoad(RestClient api) {
@@ -68,55 +58,10 @@ public final class CompanyLoad {
                 RestClient.of(arguments[0]).withToken(arguments[1]).withTimeout(Duration.ofMinutes(2)));
         for (int app = 0; app < applications; app++)
             load.put("app" + app, "application.yaml", CONTENT.formatted("first"));
-        List<AttuneClient> clients = new ArrayList<>();
-        try {
-            for (int i = 0; i < applications * instances; i++) {
-                if (i % INSTANCES_PER_CLIENT == 0)
-                    clients.add(AttuneClient.builder()
-                            .endpoints(arguments[0])
-                            .token(arguments[1])
-                            .snapshotDirectory(null)
-                            .startTimeout(Duration.ofMinutes(2))
-                            .build());
-                load.start(clients.get(clients.size() - 1), "app" + i % applications, i);
-            }
+        try (SpringFleet fleet = load.fleet) {
+            fleet.start(AttuneClient.builder().endpoints(arguments[0]).token(arguments[1]), applications, instances);
             int minutes = arguments.length > 5 ? Integer.parseInt(arguments[5]) : 30;
             load.run(new ProcessStats(arguments[2]), applications, minutes * 60L);
-        } finally {
-            clients.forEach(AttuneClient::close);
-        }
-    }
-
-    private void start(AttuneClient client, String application, int number) {
-        Config config = client.config(InstanceSpec.of("i" + number, "bench", application));
-        firstInstances.putIfAbsent(application, config);
-        SpringMeters meters = new SpringMeters(number);
-        config.signals().source(to -> {
-            int size = config.getInt(SpringMeters.POOL_KEY, 4);
-            boolean broken = config.getString("edition", "").startsWith("broken");
-            meters.report(broken, size, starved.contains(application) ? 2 * size : 0, new SdkReport(config, to));
-        });
-    }
-
-    private record SdkReport(Config config, Consumer<Measurement> to) implements SpringMeters.Report {
-        @Override
-        public void gauge(String name, SortedMap<String, String> labels, double value) {
-            to.accept(new Measurement(name, labels, 0, Measurement.Gauge.of(value)));
-        }
-
-        @Override
-        public void counter(String name, SortedMap<String, String> labels, double total) {
-            to.accept(new Measurement(name, labels, 0, Measurement.Counter.of(total)));
-        }
-
-        @Override
-        public void histogram(String name, SortedMap<String, String> labels, double[] values, double[] counts) {
-            to.accept(new Measurement(name, labels, 0, Measurement.Histogram.of(values, counts, false)));
-        }
-
-        @Override
-        public void log(String level, String text) {
-            config.signals().log(level, text);
         }
     }
 
@@ -194,14 +139,13 @@ public final class CompanyLoad {
     }
 
     private void tune(String application) throws Exception {
-        Config config = Objects.requireNonNull(firstInstances.get(application));
-        int before = config.getInt(SpringMeters.POOL_KEY, 4);
+        int before = fleet.readPoolSize(application);
         long begun = nowSeconds();
-        starved.add(application);
+        fleet.setStarved(application, true);
         put(application, "pool.policy", POLICY.formatted(application));
-        boolean grown = await(() -> config.getInt(SpringMeters.POOL_KEY, 4) > before);
+        boolean grown = await(() -> fleet.readPoolSize(application) > before);
         record(application, grown ? "pool grown" : "pool unchanged", begun, "from " + before);
-        starved.remove(application);
+        fleet.setStarved(application, false);
     }
 
     private void put(String application, String file, String text) throws IOException, InterruptedException {

@@ -15,6 +15,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A system that can be started and driven. */
@@ -171,13 +172,12 @@ interface Contender {
         }
     }
 
-    /** etcd with its defaults. */
-    record Etcd(Path binary) implements Contender {
-        @Override
-        public String name() {
-            return "etcd";
-        }
-
+    /**
+     * etcd with its defaults.
+     *
+     * @param client decides how a file is stored
+     */
+    record Etcd(String name, Path binary, Function<List<String>, Peer> client) implements Contender {
         @Override
         public boolean leads(String endpoint) throws IOException, InterruptedException {
             return RestClient.of(endpoint).withToken("none").metric("etcd_server_is_leader") == 1;
@@ -207,7 +207,7 @@ interface Contender {
 
         @Override
         public Peer connect(List<String> endpoints) {
-            return new EtcdPeer(endpoints);
+            return client.apply(endpoints);
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** etcd by jetcd. */
-final class EtcdPeer implements Peer {
+sealed class EtcdPeer implements Peer permits EtcdReleasePeer {
     private final Client client;
 
     EtcdPeer(List<String> endpoints) {
@@ -17,7 +17,11 @@ final class EtcdPeer implements Peer {
         client = Client.builder().endpoints(urls).build();
     }
 
-    private static ByteSequence bytes(String text) {
+    final Client client() {
+        return client;
+    }
+
+    static ByteSequence bytes(String text) {
         return ByteSequence.from(text, StandardCharsets.UTF_8);
     }
 

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -40,6 +41,11 @@ import picocli.CommandLine.Parameters;
                          overviews, 8 files, 2 comparisons, 2 searches) and a release every 5 s.
                 balance  Three nodes with SDK clients restart in turn, with an election timeout
                          of 3 s and only the C1 compiler.
+                default  The setup of rollout, with the default write. Its response says that
+                         all instances have voted on it and applied it.
+                write-pauses   Nodes with a CPU limit start cold, and 64 callers publish files.
+                metric-pauses  Such nodes get the starter's metrics from SDK instances, five of
+                         each application. Both need root, and have one round.
                 """)
 public final class FleetBenchmark implements Callable<Integer> {
     enum Scenario {
@@ -52,7 +58,15 @@ public final class FleetBenchmark implements Callable<Integer> {
         BALANCE,
         TLS,
         RESTART,
-        CONSOLE
+        CONSOLE,
+        DEFAULT,
+        WRITE_PAUSES,
+        METRIC_PAUSES;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 
     @Parameters(description = "One of: ${COMPLETION-CANDIDATES}")
@@ -67,7 +81,7 @@ public final class FleetBenchmark implements Callable<Integer> {
     @Option(
             names = "--instances",
             description =
-                    "Default: 100000 for release and heap, 10000 for tls, 3400 for restart, 1000 for rollout, 100 for checked, 10 for writers, 60 for balance")
+                    "Default: 100000 for release and heap, 10000 for tls, 3400 for restart, 1000 for rollout, default and metric-pauses, 100 for checked, 10 for writers, 60 for balance")
     private Optional<Integer> instances = Optional.empty();
 
     @Option(
@@ -78,14 +92,17 @@ public final class FleetBenchmark implements Callable<Integer> {
     @Option(
             names = "--seconds",
             description =
-                    "The outage of a replica (600), the wait after a rolling restart (300), the time limit of tls (900) or of one restart (300), or a round of console (60).")
+                    "The outage of a replica (600), the wait after a rolling restart (300), the time limit of tls (900) or of one restart (300), a round of console (60), or the load of write-pauses (60) and metric-pauses (180).")
     private Optional<Integer> seconds = Optional.empty();
 
     @Option(names = "--files", description = "The number of files for console. Default: ${DEFAULT-VALUE}")
     private int files = 4_500;
 
-    @Option(names = "--nodes", description = "The number of nodes for restart. Default: ${DEFAULT-VALUE}")
-    private int nodes = 1;
+    @Option(names = "--nodes", description = "Default: 1 for restart, 3 for the pauses")
+    private Optional<Integer> nodes = Optional.empty();
+
+    @Option(names = "--cores", description = "The CPU limit of each node for the pauses. Default: ${DEFAULT-VALUE}")
+    private double cores = 0.5;
 
     @Option(names = "--callers", description = "The number of callers for writers. Default: ${DEFAULT-VALUE}")
     private int callers = 32;
@@ -125,9 +142,20 @@ public final class FleetBenchmark implements Callable<Integer> {
                 case RESTART ->
                     new TlsFleetLoad(cluster, results)
                             .measureReconnection(
-                                    nodes, instances.orElse(3_400), Duration.ofSeconds(seconds.orElse(300)));
+                                    nodes.orElse(1), instances.orElse(3_400), Duration.ofSeconds(seconds.orElse(300)));
                 case CONSOLE ->
                     new ConsoleLoad(cluster, results, files).run(launcher, Duration.ofSeconds(seconds.orElse(60)));
+                case DEFAULT -> new RolloutLoad(cluster, results).timeDefaultWrites(instances.orElse(1_000));
+                case WRITE_PAUSES ->
+                    new PauseLoad(cluster, results)
+                            .underWrites(nodes.orElse(3), cores, Duration.ofSeconds(seconds.orElse(60)));
+                case METRIC_PAUSES ->
+                    new PauseLoad(cluster, results)
+                            .underMetrics(
+                                    nodes.orElse(3),
+                                    cores,
+                                    Duration.ofSeconds(seconds.orElse(180)),
+                                    instances.orElse(1_000));
                 case BALANCE ->
                     new RollingRestartLoad(cluster, results)
                             .run(instances.orElse(60), Duration.ofSeconds(seconds.orElse(300)));

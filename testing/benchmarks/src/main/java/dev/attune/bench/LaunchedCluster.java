@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** Nodes that run through the distribution's launcher, and so with its JVM options. After a failure, their directories stay. */
 final class LaunchedCluster implements AutoCloseable {
@@ -28,6 +29,7 @@ final class LaunchedCluster implements AutoCloseable {
 
     private final Path directory = Files.createTempDirectory("attune-fleet");
     private final List<ServerProcess> nodes = new ArrayList<>();
+    private final List<CpuLimit> limits = new ArrayList<>();
     private final ServerProcess.JvmSetup jvm;
     private final String[] nodeOptions;
     private String token = "";
@@ -40,7 +42,8 @@ final class LaunchedCluster implements AutoCloseable {
         List<String> wrapper = List.of(
                 "sh",
                 "-c",
-                "shift 4; exec " + (ownSessions ? "setsid " : "") + "\"$0\" server \"$@\"",
+                "shift 4; [ -z \"$CGROUP_PROCS\" ] || echo $$ > \"$CGROUP_PROCS\" || exit; exec "
+                        + (ownSessions ? "setsid " : "") + "\"$0\" server \"$@\"",
                 launcher.toAbsolutePath().toString());
         jvm = new ServerProcess.JvmSetup(wrapper, List.of(), ".", Map.of("ATTUNE_NO_CDS", "1"));
     }
@@ -51,6 +54,18 @@ final class LaunchedCluster implements AutoCloseable {
 
     void startVoters(int count, ServerCertificate certificate) throws Exception {
         start(ServerCluster.prepare(count, directory, certificate, jvm));
+    }
+
+    /** Starts voters that may each use a number of cores, and have further JVM options. */
+    void startLimitedVoters(int count, double cores, Function<ServerProcess, String> jvmOptions) throws Exception {
+        ServerCluster voters = ServerCluster.prepare(count, directory, jvm);
+        for (ServerProcess node : voters.servers()) {
+            CpuLimit limit = CpuLimit.create(cores);
+            limits.add(limit);
+            node.useEnvironment(
+                    Map.of("CGROUP_PROCS", limit.processes().toString(), "JDK_JAVA_OPTIONS", jvmOptions.apply(node)));
+        }
+        start(voters);
     }
 
     private void start(ServerCluster voters) throws Exception {
@@ -154,6 +169,7 @@ final class LaunchedCluster implements AutoCloseable {
     @Override
     public void close() throws IOException {
         nodes.forEach(ServerProcess::kill);
+        for (CpuLimit each : limits) each.close();
         if (delete) FileTrees.delete(directory);
     }
 }

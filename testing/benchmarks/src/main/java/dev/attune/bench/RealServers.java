@@ -79,7 +79,7 @@ final class RealServers implements AutoCloseable {
         int port = port(Dialect.ETCD);
         start(
                 Dialect.ETCD,
-                new Contender.Etcd(binary)
+                new Contender.Etcd("etcd", binary, EtcdPeer::new)
                         .commands(List.of(port, port + 1, port + 2), work.resolve("etcd"))
                         .get(0));
     }

@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Times rollouts and writes to instances of the real SDK on one node, from the request until every instance has confirmed the release. */
 final class RolloutLoad {
@@ -30,6 +32,7 @@ final class RolloutLoad {
     private static final int OPENERS = 64;
 
     private final ConcurrentLinkedQueue<Long> switches = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger votes = new AtomicInteger();
     private final LaunchedCluster cluster;
     private final RoundTable results;
     private int value;
@@ -55,6 +58,17 @@ final class RolloutLoad {
     void compareThroughput(int instances, int callers) throws Exception {
         cluster.startVoters(1);
         withFleet(instances, false, () -> new WriteThroughput(cluster, results, callers).measure());
+    }
+
+    /** Times writes that name no strategy, until their response. */
+    void timeDefaultWrites(int instances) throws Exception {
+        cluster.startVoters(1);
+        withFleet(instances, false, () -> {
+            results.add("ms for the first default write to " + instances, timeDefaultWrite(instances));
+            for (int i = 1; i < WARM_UP_SWITCHES / instances; i++) timeDefaultWrite(instances);
+            for (int round = 0; round < results.rounds(); round++)
+                results.add("ms for a default write to " + instances, timeDefaultWrite(instances));
+        });
     }
 
     private interface Measurement {
@@ -131,6 +145,17 @@ final class RolloutLoad {
         return took;
     }
 
+    private double timeDefaultWrite(int instances) throws Exception {
+        votes.set(0);
+        switches.clear();
+        long begun = System.nanoTime();
+        JsonNode response = call("PUT", FILE, "v: " + ++value + "\n");
+        double took = (System.nanoTime() - begun) / 1e6;
+        if (votes.get() != instances || switches.size() != instances)
+            throw new IllegalStateException(votes + " voted and " + switches.size() + " applied: " + response);
+        return took;
+    }
+
     /** Asks the node only when the instances have the release, so that the requests do not delay them. */
     private boolean isConfirmed(long release, int instances) throws IOException, InterruptedException {
         return switches.size() == instances
@@ -154,6 +179,12 @@ final class RolloutLoad {
             for (Future<Config> each : opening) {
                 Config config = each.get();
                 config.participate(new ConfigParticipant() {
+                    @Override
+                    public Optional<String> prepare(ConfigChange change) {
+                        votes.incrementAndGet();
+                        return Optional.empty();
+                    }
+
                     @Override
                     public void apply(ConfigChange change) {
                         switches.add(System.nanoTime());

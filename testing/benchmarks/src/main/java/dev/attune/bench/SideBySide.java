@@ -70,7 +70,8 @@ public final class SideBySide implements Callable<Integer> {
             split = ",",
             defaultValue = "attune,etcd,zookeeper",
             description =
-                    "Of attune, attune-paxos, attune-as-etcd, attune-earlier, attune-earlier-paxos, etcd, zookeeper and dogma."
+                    "Of attune, attune-paxos, attune-as-etcd, attune-earlier, attune-earlier-paxos, etcd, etcd-equal, zookeeper and dogma."
+                            + " etcd-equal publishes a file with Attune's three records, in one conditional transaction."
                             + " Default: ${DEFAULT-VALUE}")
     private List<String> systems = new ArrayList<>();
 
@@ -148,7 +149,8 @@ public final class SideBySide implements Callable<Integer> {
     private Contender contender(String system, Path work) throws IOException, InterruptedException {
         Path launcher = findLauncher(system);
         return switch (system) {
-            case "etcd" -> new Contender.Etcd(etcd);
+            case "etcd" -> new Contender.Etcd(system, etcd, EtcdPeer::new);
+            case "etcd-equal" -> new Contender.Etcd(system, etcd, EtcdReleasePeer::new);
             case "zookeeper" -> new Contender.ZooKeeper(System.getProperty("java.class.path"));
             case "dogma" -> DogmaContender.compile(home.resolve("testing/benchmarks"), work);
             case "attune", "attune-earlier" -> Contender.Attune.launched(system, launcher, List.of(), work);

@@ -24,10 +24,19 @@ final class Handshake {
     }
 
     Frame hello(MemberId to) {
+        return hello(to, options.clusterId());
+    }
+
+    /** Returns the last frame for a node of another cluster. It omits the cluster id, with which that node could pose as a member. */
+    Frame refusal(MemberId to) {
+        return hello(to, "");
+    }
+
+    private Frame hello(MemberId to, String clusterId) {
         return Frame.newBuilder()
                 .setHello(Hello.newBuilder()
                         .setProtocol(PROTOCOL)
-                        .setClusterId(options.clusterId())
+                        .setClusterId(clusterId)
                         .setMemberId(options.self().value())
                         .setToMemberId(to.value()))
                 .build();
@@ -35,17 +44,13 @@ final class Handshake {
 
     /**
      * Returns the sender's id if it belongs to this cluster and addresses this member. Otherwise throws a
-     * {@link RefusedException}.
+     * {@link RefusedException}, which is a {@link ForeignClusterException} for an authentic node of another cluster.
      */
     MemberId verify(Channel channel, Frame first) {
         if (first.getBodyCase() != Frame.BodyCase.HELLO) throw new RefusedException("the first frame is not a hello");
         Hello hello = first.getHello();
         if (hello.getProtocol() != PROTOCOL)
             throw new RefusedException("protocol: " + hello.getProtocol() + " (expected: " + PROTOCOL + ")");
-        if (!hello.getClusterId().equals(options.clusterId()))
-            throw new RefusedException("cluster id: another cluster's (expected: " + options.clusterId() + ")");
-        if (!hello.getToMemberId().equals(options.self().value()))
-            throw new RefusedException("the peer looks for another member than " + options.self());
         MemberId member;
         try {
             member = new MemberId(hello.getMemberId());
@@ -53,6 +58,9 @@ final class Handshake {
             throw new RefusedException("member id: malformed");
         }
         if (options.tls().isPresent()) verifyCertificate(channel, member);
+        if (!hello.getClusterId().equals(options.clusterId())) throw new ForeignClusterException(member);
+        if (!hello.getToMemberId().equals(options.self().value()))
+            throw new RefusedException("the peer looks for another member than " + options.self());
         return member;
     }
 
@@ -74,9 +82,23 @@ final class Handshake {
     }
 
     /** Thrown when a peer fails the handshake or violates the protocol. */
-    static final class RefusedException extends RuntimeException {
+    static sealed class RefusedException extends RuntimeException {
         RefusedException(String message) {
             super(message);
+        }
+    }
+
+    /** Thrown when a peer belongs to another cluster. */
+    static final class ForeignClusterException extends RefusedException {
+        private final String peer;
+
+        ForeignClusterException(MemberId peer) {
+            super(peer + " belongs to another cluster");
+            this.peer = peer.value();
+        }
+
+        MemberId peer() {
+            return new MemberId(peer);
         }
     }
 }

@@ -145,6 +145,10 @@ final class InboundLink extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (cause instanceof Handshake.ForeignClusterException foreign) {
+            transport.foreignNodes().recordCall(foreign.peer());
+            context.writeAndFlush(FrameEncoder.encode(context.alloc(), handshake.refusal(foreign.peer())));
+        }
         context.close();
     }
 }

@@ -52,7 +52,8 @@ import org.jspecify.annotations.Nullable;
  * connecting side's requests and the other side's responses as length-prefixed protobuf frames.
  *
  * <p>A connection is used only after both sides have sent the same cluster id and protocol version, and the expected
- * member ids. With TLS, each certificate must also name its member. Any mismatch closes the connection at once.
+ * member ids. With TLS, each certificate must also name its member. Any mismatch closes the connection at once. A node of
+ * another cluster is told so first; see {@link ForeignNodes}.
  */
 public final class NettyPeerTransport implements PeerTransport {
     // With few cores, a second thread only adds wake-ups.
@@ -63,6 +64,7 @@ public final class NettyPeerTransport implements PeerTransport {
     private final PeerOptions options;
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicLong refusedFrames = new AtomicLong();
+    private final ForeignNodes foreignNodes = new ForeignNodes(System::nanoTime);
     private final AddressBook addresses;
     private final HostNames names;
     private final Handshake handshake;
@@ -176,6 +178,11 @@ public final class NettyPeerTransport implements PeerTransport {
         return new QueueUsage(queuedBytes.get(), refusedFrames.get());
     }
 
+    @Override
+    public ForeignNodes foreignNodes() {
+        return foreignNodes;
+    }
+
     private OutboundLink link(MemberId to) {
         return links.computeIfAbsent(to, id -> new OutboundLink(this, options, handshake, id, chooseLoop()));
     }
@@ -227,6 +234,7 @@ public final class NettyPeerTransport implements PeerTransport {
 
     void inboundOpened(MemberId member, Channel channel) {
         accepted.put(channel, member);
+        foreignNodes.forgetCaller(member);
         OutboundLink link = links.get(member);
         if (link != null) link.loop().execute(link::peerIsUp);
     }

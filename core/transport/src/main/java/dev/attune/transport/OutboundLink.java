@@ -53,6 +53,8 @@ final class OutboundLink {
     private final Map<Long, OutboundCall> awaited = new HashMap<>();
     private final Queue<OutboundCall> held = new ArrayDeque<>();
     private boolean lookingUp;
+    // Whether the current attempt has reached a node of another cluster.
+    private boolean foreign;
     private @Nullable Channel connecting;
     private @Nullable Channel channel;
     private IdleLinkDetector idleDetector = new IdleLinkDetector(System.nanoTime());
@@ -169,6 +171,7 @@ final class OutboundLink {
     private void established(Channel open) {
         connecting = null;
         channel = open;
+        transport.foreignNodes().recordAttempt(to, false);
         backoffMillis = BACKOFF_MILLIS_MIN;
         idleDetector = new IdleLinkDetector(System.nanoTime());
         for (OutboundCall call = held.poll(); call != null; call = held.poll()) write(open, call);
@@ -185,6 +188,8 @@ final class OutboundLink {
     }
 
     private void broken(String reason) {
+        transport.foreignNodes().recordAttempt(to, foreign);
+        foreign = false;
         long wait = backoffMillis / 2 + ThreadLocalRandom.current().nextLong(backoffMillis / 2 + 1);
         retryAtNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(wait);
         backoffMillis = Math.min(BACKOFF_MILLIS_MAX, backoffMillis * 2);
@@ -294,6 +299,7 @@ final class OutboundLink {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            if (cause instanceof Handshake.ForeignClusterException) foreign = true;
             context.close();
         }
     }

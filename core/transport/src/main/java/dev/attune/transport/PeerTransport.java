@@ -32,6 +32,11 @@ public interface PeerTransport extends AutoCloseable {
         return new QueueUsage(0, 0);
     }
 
+    /** Returns the nodes of other clusters that this member has met. A transport without handshakes need not implement this. */
+    default ForeignNodes foreignNodes() {
+        return new ForeignNodes(System::nanoTime);
+    }
+
     @Override
     void close();
 

@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -137,6 +138,40 @@ final class NettyPeerTransportTest extends TransportContract {
         assertThat(closesAfter(hello(1, "test", "B!", "a"))).isTrue();
         assertThat(closesAfter(hello(1, "test", "b", "a"), Duration.ofSeconds(2)))
                 .isFalse();
+    }
+
+    @Test
+    void nodeOfAnotherCluster_isRecognizedOnBothSides_untilItIsGone() throws Exception {
+        NettyPeerTransport caller = member(A);
+        try (LoopbackPeers others = new LoopbackPeers("other")) {
+            NettyPeerTransport foreign = others.start(new MemberId("c"));
+            peers.redirect(B, foreign.listening());
+
+            await("b counts as replaced", () -> isReplacedAfterCall(caller));
+            assertThat(foreign.foreignNodes().listCallers()).containsExactly(A);
+        }
+
+        await("b is only unreachable", () -> !isReplacedAfterCall(caller));
+    }
+
+    private static boolean isReplacedAfterCall(NettyPeerTransport caller) throws Exception {
+        assertThat(codeOf(caller.call(B, 1, bytes("1"), Duration.ofSeconds(30))))
+                .isEqualTo(ErrorCode.UNAVAILABLE);
+        return caller.foreignNodes().isReplaced(B);
+    }
+
+    @Test
+    void callerOfAnotherCluster_doesNotLearnTheClusterId() throws Exception {
+        try (Socket socket = new Socket()) {
+            socket.connect(member(A).listening());
+            socket.getOutputStream().write(hello(1, "other", "b", "a"));
+
+            byte[] response = socket.getInputStream().readAllBytes();
+
+            Frame frame = Frame.parseFrom(Arrays.copyOfRange(response, Integer.BYTES, response.length));
+            assertThat(frame.getHello().getMemberId()).isEqualTo("a");
+            assertThat(frame.getHello().getClusterId()).isEmpty();
+        }
     }
 
     private boolean closesAfter(byte[] sent) throws IOException {

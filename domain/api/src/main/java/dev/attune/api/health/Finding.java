@@ -17,9 +17,12 @@ public record Finding(Severity severity, String code, String subject, String wha
     /** The code of instances that use a secret that their token may not read. */
     public static final String SECRET_DENIED = "secret-denied";
 
+    /** The code of a node that belongs to another cluster, and tries to connect to this one. */
+    public static final String FOREIGN_NODE = "foreign-node";
+
     /** Returns whether problems with this code leave the doctor's exit code alone at every compatibility level. */
     public static boolean neverFailsDoctor(String code) {
-        return code.equals(HARM) || code.equals(SECRET_DENIED);
+        return code.equals(HARM) || code.equals(SECRET_DENIED) || code.equals(FOREIGN_NODE);
     }
 
     public static Finding problem(String code, String subject, String what, String next) {

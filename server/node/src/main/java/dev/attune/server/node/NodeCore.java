@@ -75,7 +75,7 @@ public final class NodeCore implements AutoCloseable {
     private final ReplicatedKeyspace keyspace;
     private final NodeLeases leases;
     private final ReplicatedCluster cluster;
-    private final Quarantine quarantine = new Quarantine();
+    private final Quarantine quarantine;
     private final ReplicaMonitor replica;
     private final StallMonitor stalls;
     private final LeaderlessMonitor leaderless;
@@ -156,7 +156,12 @@ public final class NodeCore implements AutoCloseable {
         addresses = parts.addresses();
         log = parts.log().start(host);
         replica = new ReplicaMonitor(
-                parts.replica(), log, System::nanoTime, parts.disk().directory());
+                parts.replica(),
+                log,
+                transport.foreignNodes()::isReplaced,
+                System::nanoTime,
+                parts.disk().directory());
+        quarantine = new Quarantine(replica);
         keyspace = new ReplicatedKeyspace(
                 host,
                 log,
@@ -292,9 +297,10 @@ public final class NodeCore implements AutoCloseable {
         clientRefusal = source;
     }
 
-    /** Returns the message for a node that another node reports as removed. */
+    /** Returns the message for a node that another node reports as removed, or whose cluster was replaced. */
     Optional<String> findRemoval() {
-        return search.filter(LeaderSearch::isRemoved).flatMap(LeaderSearch::reason);
+        return replica.findReplacement()
+                .or(() -> search.filter(LeaderSearch::isRemoved).flatMap(LeaderSearch::reason));
     }
 
     boolean isDiskFull() {

@@ -53,6 +53,7 @@ final class ProblemWiring {
         local.add("tasks", core.threads().failures());
         local.add("tokens", tokens);
         local.add("handshakes", upgrades);
+        local.add("foreign nodes", new ForeignNodeProblems(transport.foreignNodes()));
         local.add("restarts", new OverdueRestarts(instances));
         shared.add("channels", new FailingChannels(store));
         shared.add("bake times", new OpenHarm(store));

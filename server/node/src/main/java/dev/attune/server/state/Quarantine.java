@@ -4,9 +4,14 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.Optional;
 
-/** Stops a node from serving once its state differs from the majority's (G8). */
+/** Stops a node from serving once its state differs from the majority's (G8), or belongs to a cluster that was replaced. */
 public final class Quarantine {
+    private final ReplicaMonitor replica;
     private Optional<String> reason = Optional.empty();
+
+    public Quarantine(ReplicaMonitor replica) {
+        this.replica = replica;
+    }
 
     /** Fails while the node may not serve. */
     public void check() {
@@ -23,6 +28,6 @@ public final class Quarantine {
     }
 
     public synchronized Optional<String> reason() {
-        return reason;
+        return reason.isPresent() ? reason : replica.findReplacement();
     }
 }

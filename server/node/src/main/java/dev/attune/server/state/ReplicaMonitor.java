@@ -1,21 +1,24 @@
 package dev.attune.server.state;
 
 import dev.attune.consensus.LogStatus;
+import dev.attune.consensus.MemberId;
 import dev.attune.consensus.ReplicatedLog;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks how current the data of a read replica is, by asking the leader for a read barrier at short intervals. On every other node
- * it does nothing, and never reports stale data. Thread-safe.
+ * Tracks how current the data of a read replica is, by asking the leader for a read barrier at short intervals, and notices when
+ * another cluster has replaced its own. On every other node it does nothing, and never reports stale data. Thread-safe.
  */
 public final class ReplicaMonitor {
     /** The interval of {@link #probe}. */
@@ -27,6 +30,10 @@ public final class ReplicaMonitor {
     /** A restarted replica waits this long for the leader before it reports ready with the data on its disk. */
     private static final long STARTUP_MILLIS = 10_000;
 
+    private static final String REPLACED =
+            "another cluster has replaced the one of this read replica, as after a restore. Let the replica join again"
+                    + " with an empty data directory. In Kubernetes, delete its data claim and its pod.";
+
     private static final long SAVE_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaMonitor.class);
 
@@ -34,6 +41,8 @@ public final class ReplicaMonitor {
     private final ReplicatedLog log;
     private final LongSupplier nanoClock;
     private final LeaderContactFile contact;
+    private final ReplacedMarker replaced;
+    private final Predicate<MemberId> isForeign;
     private final OptionalLong ageAtStartMillis;
     private final AtomicBoolean probing = new AtomicBoolean();
     private volatile boolean voter;
@@ -41,16 +50,27 @@ public final class ReplicaMonitor {
     // When the last successful probe started; until then, when the node started.
     private volatile long currentAtNanos;
     private boolean loggedCutOff;
+    private boolean loggedReplaced;
     private long savedNanos;
 
-    /** @param configured whether the node was started as a replica */
-    public ReplicaMonitor(boolean configured, ReplicatedLog log, LongSupplier nanoClock, Path dataDirectory) {
+    /**
+     * @param configured whether the node was started as a replica
+     * @param isForeign whether a node of another cluster responds at a member's address
+     */
+    public ReplicaMonitor(
+            boolean configured,
+            ReplicatedLog log,
+            Predicate<MemberId> isForeign,
+            LongSupplier nanoClock,
+            Path dataDirectory) {
         this.configured = configured;
         this.log = log;
         this.nanoClock = nanoClock;
         this.currentAtNanos = nanoClock.getAsLong();
         this.savedNanos = currentAtNanos - SAVE_NANOS;
         this.contact = new LeaderContactFile(dataDirectory);
+        this.replaced = new ReplacedMarker(dataDirectory);
+        this.isForeign = isForeign;
         this.ageAtStartMillis = configured ? contact.readAgeMillis() : OptionalLong.empty();
     }
 
@@ -66,6 +86,7 @@ public final class ReplicaMonitor {
             if (loggedCutOff) LOG.warn("event=replica-cut-off");
             else LOG.info("event=replica-current");
         }
+        checkReplaced(status.membership().voters());
         if (confirmed && currentAtNanos - savedNanos >= SAVE_NANOS) {
             savedNanos = currentAtNanos;
             contact.writeAge(dataAgeMillis());
@@ -82,6 +103,22 @@ public final class ReplicaMonitor {
                     }
                     probing.set(false);
                 });
+    }
+
+    /**
+     * A minority of foreign nodes proves nothing: an address may have been reused, while the cluster works beyond a partition. Only the
+     * replica's own leader revokes the verdict, so an outage of the new cluster does not bring the discarded data back.
+     */
+    private void checkReplaced(Set<MemberId> voters) {
+        if (confirmed && !isCutOff()) replaced.set(false);
+        else if (2 * voters.stream().filter(isForeign).count() > voters.size()) replaced.set(true);
+        if (replaced.isSet() && !loggedReplaced) LOG.error("event=replica-replaced reason=\"{}\"", REPLACED);
+        loggedReplaced = replaced.isSet();
+    }
+
+    /** Returns why the replica must not serve its data, if another cluster has replaced its own. */
+    public Optional<String> findReplacement() {
+        return isReplica() && replaced.isSet() ? Optional.of(REPLACED) : Optional.empty();
     }
 
     public boolean isReplica() {

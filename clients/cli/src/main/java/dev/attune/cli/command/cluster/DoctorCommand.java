@@ -62,6 +62,7 @@ final class DoctorCommand extends BaseCommand {
     private static String describeHealth(List<ProblemList.Entry> findings) {
         List<String> codes = findings.stream().map(DoctorCommand::readCode).toList();
         if (codes.contains(Finding.HARM)) return "The cluster works, but an application is worse since a write.\n";
+        if (codes.contains(Finding.FOREIGN_NODE)) return "The cluster works, but a node outside it has a problem.\n";
         return codes.stream().anyMatch(Finding::neverFailsDoctor)
                 ? "The cluster works, but an application has a problem.\n"
                 : "The cluster is healthy.\n";

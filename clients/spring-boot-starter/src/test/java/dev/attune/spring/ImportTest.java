@@ -178,6 +178,23 @@ class ImportTest {
 
     @Test
     @ExtendWith(OutputCaptureExtension.class)
+    void cacheThatCannotBeWritten_isReportedInTheLog(TestServer server, @TempDir Path directory, CapturedOutput log)
+            throws Exception {
+        server.put("test", "uncached", "application.yaml", "a: 1\n");
+        app(server, "uncached", Application.class, Started.copiesIn(directory), "attune.start.local-copies=true")
+                .close();
+        assertThat(log.getAll()).doesNotContain("cannot be written");
+
+        // Permissions would not stop root.
+        Path blocked = Files.createFile(directory.resolve("file")).resolve("cache");
+        app(server, "uncached", Application.class, Started.copiesIn(blocked), "attune.start.local-copies=true")
+                .close();
+
+        assertThat(log.getAll()).contains("the offline cache in " + blocked + " cannot be written");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
     void releaseThatFailedAStart_isNotTakenFromTheCache(
             TestServer server, @TempDir Path directory, CapturedOutput log) {
         Function<String, ConfigurableApplicationContext> start = endpoint -> app(

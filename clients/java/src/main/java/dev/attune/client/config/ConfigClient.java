@@ -186,12 +186,7 @@ public final class ConfigClient {
             store.requireWritable();
             return true;
         } catch (IOException e) {
-            if (!warnedOfCache.getAndSet(true))
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "the offline cache in " + host.directory() + " cannot be written (" + e
-                                + "), so the next start needs a node; choose another directory with"
-                                + " attune.start.directory or snapshotDirectory");
+            if (!warnedOfCache.getAndSet(true)) store.warnOfUnwritable(e);
             return false;
         }
     }

@@ -296,6 +296,14 @@ final class SnapshotStore {
         Files.delete(PrivatePaths.createTempFile(directory, name + ".", ".tmp"));
     }
 
+    void warnOfUnwritable(IOException cause) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "the offline cache in " + directory + " cannot be written (" + cause
+                        + "), so the next start needs a node. Make it writable (in Kubernetes, with fsGroup), or choose"
+                        + " another directory with attune.start.directory or snapshotDirectory");
+    }
+
     private void makeDirectory() throws IOException {
         if (Files.isDirectory(directory)) return;
         Path parent = directory.toAbsolutePath().getParent();

@@ -29,7 +29,8 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
     public ConfigData load(ConfigDataLoaderContext context, AttuneConfigDataResource resource) {
         AttuneConnection connection = resource.connection();
         if (!connection.properties().enabled()) return ConfigData.EMPTY;
-        try {
+        OfflineCacheLogRelay relay = OfflineCacheLogRelay.open(log);
+        try (relay) {
             if (connection.isReading()) await(resource);
             ImportedFiles files = connection.files(resource.selection());
             return resource.selection().profile() == null

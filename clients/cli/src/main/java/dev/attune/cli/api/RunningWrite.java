@@ -17,7 +17,7 @@ final class RunningWrite {
     private RunningWrite() {}
 
     /**
-     * Waits for the end of the rollout, and returns how many instances applied it. Fails if it was aborted or rolled back.
+     * Waits for the end of the rollout, and returns how many of the remaining instances applied it. Fails if it was aborted or rolled back.
      *
      * @param address the value of the header {@code Attune-Rollout}
      */
@@ -59,7 +59,8 @@ final class RunningWrite {
                             + ", which will get the release later");
         int delivered = Objects.requireNonNullElse(rollout.unconfirmed(), 0);
         int applied = states.getOrDefault("APPLIED", 0) - delivered;
-        String ofAll = " of " + rollout.info().targets() + " instances";
+        int running = rollout.info().targets() - Objects.requireNonNullElse(rollout.left(), 0);
+        String ofAll = " of " + running + " instances";
         if (delivered == 0) return "applied on " + applied + ofAll;
         return applied == 0
                 ? "delivered to " + delivered + ofAll + ProtectedWrites.UNCONFIRMED

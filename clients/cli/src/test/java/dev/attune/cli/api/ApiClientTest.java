@@ -94,6 +94,28 @@ final class ApiClientTest {
     }
 
     @Test
+    void instanceThatLeftDuringAWrite_isNotCounted_unlikeALostOne() {
+        String rollout =
+                """
+                {"number": 1, "environment": "prod", "phase": "COMMITTED", "step": 3, "stage": 0, "paused": false,
+                 "ended": true, "reason": "", "author": "ann", "message": "", "targets": 5, "created": "", "moved": "",
+                 "strategy": "checked", "files": [], "states": {"APPLIED": 3, "LOST": 2}, "left": 1}
+                """;
+        serveJson("/api/v1/envs/prod/rollouts/1", rollout);
+        serveJson("/api/v1/envs/prod/rollouts/1/instances", "{\"count\": 0, \"instances\": [], \"revision\": 1}");
+
+        assertThat(RunningWrite.await(client(20), "prod/1", message -> {})).isEqualTo("applied on 3 of 4 instances");
+    }
+
+    private void serveJson(String path, String json) {
+        server.createContext(path, exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(json.getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+    }
+
+    @Test
     void serverFreezesHalfway_theReadEnds() {
         assertThatThrownBy(() -> client(1).get(ApiPath.of("frozen")))
                 .isInstanceOfSatisfying(

@@ -74,16 +74,32 @@
 {{- end }}
 {{- end }}
 
+{{/* Resolves to every voter, also to one that is not ready because it has lost the majority. */}}
+{{- define "attune.votersHost" -}}
+{{ include "attune.name" . }}-nodes.{{ .Release.Namespace }}.svc
+{{- end }}
+
+{{/* Not empty if an earlier chart has generated a certificate without that name. Its CA's key is gone, so it cannot be reissued. */}}
+{{- define "attune.lacksVotersHost" -}}
+{{- if not (or .Values.plainHttp .Values.tls.existingSecret .Values.tls.issuerRef) }}
+{{- with lookup "v1" "Secret" .Release.Namespace (include "attune.tlsSecret" .) | dig "data" "tls.crt" "" }}
+{{- $der := regexReplaceAll "-----[A-Z ]+-----|\\s" (b64dec .) "" | b64dec }}
+{{- if not (contains (include "attune.votersHost" $) $der) }}true{{ end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{/* Nodes check each other's ids against the certificate. It names all possible ones, so that the cluster can grow. */}}
 {{- define "attune.certificateNames" -}}
 {{- $name := include "attune.name" . }}
-{{- $names := concat (list "localhost") .Values.tls.extraNames }}
+{{- $voters := include "attune.votersHost" . }}
+{{- $names := concat (list "localhost" $voters (print $voters ".cluster.local")) .Values.tls.extraNames }}
 {{- range $set, $size := dict $name 7 (print $name "-replica") 16 }}
 {{- $service := print $set "." $.Release.Namespace }}
 {{- $names = concat $names (list $set $service (print $service ".svc") (print $service ".svc.cluster.local") (print "*." $set "-nodes")) }}
 {{- range until $size }}{{ $names = append $names (printf "%s-%d" $set .) }}{{ end }}
 {{- end }}
-{{- toJson $names }}
+{{- toJson (uniq $names) }}
 {{- end }}
 
 {{- define "attune.podSettings" -}}

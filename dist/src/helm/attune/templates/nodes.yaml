@@ -31,7 +31,7 @@ spec:
   ports:
     {{- include "attune.clientPorts" (list $ "port") | nindent 4 }}
 ---
-# Gives each node a name of its own, also before it is ready: nodes find each other by it.
+# Also lists the nodes that are not ready. Nodes find each other by it, and clients find a node that has lost the majority.
 apiVersion: v1
 kind: Service
 metadata:
@@ -120,6 +120,7 @@ spec:
             - name: POD
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             {{- include "attune.founderVariables" (list $ $founders) | nindent 12 }}
+            - {name: CONSENSUS, value: {{ dig "consensus" "raft" ($.Values.options | default dict) | quote }}}
           volumeMounts:
             - {name: data, mountPath: /data}
             {{- if $backups }}

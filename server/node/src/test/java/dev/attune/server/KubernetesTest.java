@@ -23,6 +23,7 @@ import picocli.CommandLine;
 final class KubernetesTest {
     private static final String CHART = "../../dist/src/helm/attune";
     private static final Path MANIFEST = Path.of("../../dist/src/kubernetes/attune.yaml");
+    private static final Path MANUAL = Path.of("../../docs/operate/kubernetes.md");
     private static final String SEPARATOR = "---\n";
 
     private static String render(String values) throws IOException, InterruptedException {
@@ -70,6 +71,24 @@ final class KubernetesTest {
     }
 
     @Test
+    void restore_usesTheEngineOfTheNodes() throws Exception {
+        assertThat(render("restore=true")).contains("--consensus \"$CONSENSUS\"", "{name: CONSENSUS, value: \"raft\"}");
+        assertThat(render("restore=true,options.consensus=paxos")).contains("{name: CONSENSUS, value: \"paxos\"}");
+    }
+
+    @Test
+    void certificate_hasEveryEndpointOfTheManual(@TempDir Path folder) throws Exception {
+        List<String> hosts = Pattern.compile("https://(attune[a-z-]*\\.config\\.svc):7420")
+                .matcher(Files.readString(MANUAL))
+                .results()
+                .map(each -> '"' + each.group(1) + '"')
+                .toList();
+
+        assertThat(hosts).contains("\"attune-nodes.config.svc\"");
+        assertThat(renderFile(folder, "tls: {issuerRef: {name: ca}}")).contains(hosts);
+    }
+
+    @Test
     void misspeltValue_isRefused() {
         assertThatThrownBy(() -> render("replicas=5")).hasMessageContaining("replicas");
         assertThatThrownBy(() -> render("image.digest=abc")).hasMessageContaining("digest");
@@ -111,8 +130,7 @@ final class KubernetesTest {
 
     @Test
     void everyObject_hasTheNamespace_alsoThoseOfTheManual(@TempDir Path folder) throws Exception {
-        String gateway = Files.readString(Path.of("../../docs/operate/kubernetes.md"))
-                .replaceFirst("(?s).*gateway-values.yaml\n(.*?)```.*", "$1");
+        String gateway = Files.readString(MANUAL).replaceFirst("(?s).*gateway-values.yaml\n(.*?)```.*", "$1");
 
         String rendered = renderFile(
                 folder,

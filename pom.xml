@@ -90,6 +90,7 @@
     <cron-utils.version>9.2.1</cron-utils.version>
     <nimbus.version>11.37.1</nimbus.version>
     <unboundid.version>7.0.6</unboundid.version>
+    <commonmark.version>0.33.0</commonmark.version>
 
     <!-- The starter is compiled against the first and tested with both. -->
     <spring-boot.version>3.5.16</spring-boot.version>

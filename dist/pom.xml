@@ -22,6 +22,10 @@
     <dependency><groupId>dev.attune</groupId><artifactId>attune-simulator</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-example-demo</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-example-orders</artifactId><scope>provided</scope></dependency>
+    <!-- Needed only to build the manual. -->
+    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId><version>${commonmark.version}</version><scope>provided</scope></dependency>
   </dependencies>
 
   <build>
@@ -38,6 +42,29 @@
             <configuration>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets><fileset><directory>${project.build.directory}/attune</directory></fileset></filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>manual</id>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>${project.basedir}/src/build/java/ManualRenderer.java</argument>
+                <argument>${maven.multiModuleProjectDirectory}</argument>
+                <argument>${project.build.directory}/attune/manual</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

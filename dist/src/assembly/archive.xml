@@ -10,7 +10,7 @@
     <fileSet>
       <!-- What the launcher keeps beside them fits one machine. -->
       <directory>target/attune</directory><outputDirectory>.</outputDirectory>
-      <includes><include>lib/**</include><include>tools/**</include><include>examples/**</include></includes>
+      <includes><include>lib/**</include><include>tools/**</include><include>examples/**</include><include>manual/**</include></includes>
       <fileMode>0644</fileMode><directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>

@@ -7,7 +7,7 @@ import { findGuardLimit, inferReference } from "../../main/web/pages/rollout/gua
 import { ContentDiff } from "../../main/web/components/difference";
 import { FileStatuses, UnreachableNotices } from "../../main/web/components/instances";
 import { Match } from "../../main/web/frame/finds";
-import { findManualPath } from "../../main/web/frame/manual";
+import { findManualUrl } from "../../main/web/frame/manual";
 import { findAuditedAccess } from "../../main/web/pages/admin/audit-rows";
 import { Button } from "../../main/web/ui/button";
 import { Table } from "../../main/web/ui/table";
@@ -109,8 +109,14 @@ test("each screen links to its page of the manual", () => {
       "envs/prod/flags",
       "envs/prod/apps/flags/files/rollouts",
       "envs/prod/apps/a/policies/p",
-    ].map((address) => findManualPath({ path: address.split("/"), query: new URLSearchParams() })),
-    ["use/console/", "operate/access/", "use/files/", "use/feature-flags/", "use/files/", "use/tuning/"],
+    ].map((address) => findManualUrl({ path: address.split("/"), query: new URLSearchParams() })),
+    ["use/console", "operate/access", "use/files", "use/feature-flags", "use/files", "use/tuning"].map(
+      (page) => `/manual/${page}.html`,
+    ),
+  );
+  deepEqual(
+    findManualUrl({ path: ["admin"], query: new URLSearchParams() }, "https://docs.example.org/"),
+    "https://docs.example.org/operate/access/",
   );
 });
 

@@ -9,6 +9,15 @@ import { t } from "../i18n/words";
 
 const CLIENTS = { spring: "Spring Boot", java: "Java", curl: "curl" };
 
+type Library = [group: string, artifact: string, version?: string];
+
+const ACTUATOR: Library = ["org.springframework.boot", "spring-boot-starter-actuator"];
+
+function toMaven([group, artifact, version]: Library): string {
+  const versionLine = version ? `  <version>${version}</version>\n` : "";
+  return `<dependency>\n  <groupId>${group}</groupId>\n  <artifactId>${artifact}</artifactId>\n${versionLine}</dependency>`;
+}
+
 /** The token and the lines that connect an application. */
 export function ConnectGuide({ env, app }: { env: string; app: string }) {
   const [client, setClient] = useState<keyof typeof CLIENTS>("spring");
@@ -26,18 +35,18 @@ export function ConnectGuide({ env, app }: { env: string; app: string }) {
         .token,
     );
   };
-  const dependencies = (artifact: string) => [
+  const dependencies = (...libraries: Library[]) => [
     `mvn install -DskipTests -Drevision=${version} -pl clients/spring-boot-starter -am`,
-    `<dependency>\n  <groupId>dev.attune</groupId>\n  <artifactId>${artifact}</artifactId>\n  <version>${version}</version>\n</dependency>`,
-    `implementation("dev.attune:${artifact}:${version}") // Gradle, with mavenLocal()`,
+    libraries.map(toMaven).join("\n"),
+    `// Gradle, with mavenLocal()\n${libraries.map((library) => `implementation("${library.join(":")}")`).join("\n")}`,
   ];
   const snippets = {
     spring: [
-      ...dependencies("attune-spring-boot-starter"),
+      ...dependencies(["dev.attune", "attune-spring-boot-starter", version], ACTUATOR),
       `spring.application.name=${app}\nspring.config.import=attune:\nattune.environment=${env}\nattune.endpoints=${endpoint}`,
     ],
     java: [
-      ...dependencies("attune-client"),
+      ...dependencies(["dev.attune", "attune-client", version]),
       `AttuneClient client = AttuneClient.builder().endpoints("${endpoint}").token(System.getenv("ATTUNE_TOKEN")).build();\nConfig config = client.config(InstanceSpec.of("${app}-1", "${env}", "${app}"));`,
     ],
     curl: [
@@ -53,6 +62,7 @@ export function ConnectGuide({ env, app }: { env: string; app: string }) {
       {token && <Snippet text={`export ATTUNE_TOKEN=${token}`} />}
       <Segments label={t.type} options={CLIENTS} value={client} onChange={setClient} />
       {client !== "curl" && <p>{t.connectInstall}</p>}
+      {client === "spring" && <p>{t.connectActuator}</p>}
       {snippets[client].map((text) => (
         <Snippet text={text} />
       ))}

@@ -1,3 +1,4 @@
+import { BASE } from "../api/base";
 import type { ManualInfo } from "../api/generated";
 import { api } from "../api/http";
 import { ONCE, useLive } from "../api/live";
@@ -23,19 +24,19 @@ const PAGES = new Map([
 ]);
 const HOME = "use/console.md";
 
-/** Returns the path below the manual's site that explains a screen. */
-export function findManualPath({ path }: Here): string {
+/** Returns the address of the page that explains a screen: on the site of `--manual-url`, or else on this node. */
+export function findManualUrl({ path }: Here, site?: string | null): string {
   const [root = "", , section = "apps", , subsection] = path;
   const parts = root === "envs" ? [subsection, section] : [root];
-  return (parts.map((part) => PAGES.get(part ?? "")).find(Boolean) ?? HOME).replace(/\.md$/, "/");
+  const page = (parts.map((part) => PAGES.get(part ?? "")).find(Boolean) ?? HOME).replace(/\.md$/, "");
+  return site ? `${site}${page}/` : `${BASE}/manual/${page}.html`;
 }
 
-/** Links to the manual's page for the open screen, if the node has the address of a manual. */
+/** Links to the manual's page for the open screen. */
 export function ManualLink({ here }: { here: Here }) {
   const site = useLive<ManualInfo>(api`manual`, {}, ONCE).value?.url;
-  if (!site) return null;
   return (
-    <a class="button plain" href={site + findManualPath(here)} target="_blank" rel="noreferrer" title={t.manualHelp}>
+    <a class="button plain" href={findManualUrl(here, site)} target="_blank" rel="noreferrer" title={t.manualHelp}>
       <Icon name="manual" />
       <span class="wide-only">{t.manual}</span>
     </a>

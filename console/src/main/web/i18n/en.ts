@@ -184,6 +184,7 @@ export const en = {
     ABORTED: "Refused",
     ROLLED_BACK: "Rolled back",
   },
+  connectActuator: "Keep Actuator: without its metrics, Attune cannot see that a write breaks requests.",
   connectInstall:
     "The libraries are not on Maven Central. Unless your Maven repository has them, run this in a checkout of Attune:",
   connectHelp: "The application needs a token in ATTUNE_TOKEN to read its files and secrets, and to report metrics.",

@@ -553,6 +553,49 @@ final class AttuneCliTest {
                 .containsOnlyOnce(common);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"set", "put", "edit", "unset", "apply", "promote", "release", "rollback", "file delete"})
+    void helpOfACommandThatWrites_mentionsTheProtection(String command) {
+        assertThat(run("", (command + " --help").split(" ", -1))).isZero();
+
+        assertThat(out()).contains("In a protected environment", "attune help protect");
+    }
+
+    @Test
+    void helpOfACommandThatReads_doesNotMentionTheProtection() {
+        assertThat(run("", "get", "--help")).isZero();
+
+        assertThat(out()).doesNotContain("protect");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "help, attune environment protect prod",
+        "help, /manual/",
+        "help set, Usage: attune set",
+        "help protect, Usage: attune environment protect",
+        "help environment protect, Usage: attune environment protect",
+        "help snapshot save, Usage: attune cluster snapshot save"
+    })
+    void help_findsACommandAtAnyDepth(String words, String expected) {
+        assertThat(run("", words.split(" ", -1))).isZero();
+
+        assertThat(out()).contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "help status, 'cluster status'",
+        "help protcet, did you mean protect?",
+        "help ../README, no command or page",
+        "protect prod, did you mean environment protect?"
+    })
+    void nameOfNoSingleCommand_isAUsageError(String words, String expected) {
+        assertThat(run("", words.split(" ", -1))).isEqualTo(2);
+
+        assertThat(err()).contains(expected);
+    }
+
     private int run(String input, String... arguments) {
         environment.putIfAbsent("ATTUNE_ENDPOINTS", url());
         environment.put("ATTUNE_TOKEN", "secret");

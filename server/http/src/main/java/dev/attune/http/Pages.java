@@ -32,7 +32,7 @@ public final class Pages implements Routes {
                     + " require-trusted-types-for 'script'";
     private static final Pattern FILE = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]*(/[A-Za-z0-9_-][A-Za-z0-9._-]*)*");
     private static final Pattern PREFIX = Pattern.compile("(/[A-Za-z0-9_~-][A-Za-z0-9._~-]*)+");
-    private static final int PREFIX_LENGTH_MAX = 256;
+    private static final int PATH_LENGTH_MAX = 256;
     private static final Map<String, String> TYPES = Map.of(
             "html", "text/html; charset=utf-8",
             "js", "text/javascript; charset=utf-8",
@@ -57,12 +57,7 @@ public final class Pages implements Routes {
     @Override
     public void mount(RouteTable table) {
         String prefix = "/" + name + "/";
-        table.facade(new Facade(name, prefix, false, Credential.NONE, Facade.FailureForm.PROBLEM));
-        table.add(Route.getAsync("/" + name, Permission.PUBLIC, name, request -> Reply.empty(308)
-                        .header("Location", proxyPrefix(request) + prefix)
-                        .now())
-                .returns(308)
-                .summary("Leads to " + prefix));
+        mountPrefix(table, name);
         table.add(Route.getAsync(prefix + "{page*}", Permission.PUBLIC, name + "Page", this::page)
                 .returns(200, "text/html")
                 .headers(ApiHeader.ETAG)
@@ -72,13 +67,37 @@ public final class Pages implements Routes {
                 .summary("What the pages load"));
     }
 
+    /** Lets browsers request anything below {@code /NAME/}, and redirects {@code /NAME} there. */
+    static void mountPrefix(RouteTable table, String name) {
+        String prefix = "/" + name + "/";
+        table.facade(new Facade(name, prefix, false, Credential.NONE, Facade.FailureForm.PROBLEM));
+        table.add(Route.getAsync("/" + name, Permission.PUBLIC, name, request -> Reply.empty(308)
+                        .header("Location", proxyPrefix(request) + prefix)
+                        .now())
+                .returns(308)
+                .summary("Leads to " + prefix));
+    }
+
+    /** Returns whether a path is relative, and cannot lead out of its folder. */
+    static boolean isPlainPath(String file) {
+        return file.length() <= PATH_LENGTH_MAX && FILE.matcher(file).matches();
+    }
+
+    static String findType(String file, String fallback) {
+        return TYPES.getOrDefault(file.substring(file.lastIndexOf('.') + 1), fallback);
+    }
+
+    static String computeTag(Bytes content) {
+        CRC32 sum = new CRC32();
+        sum.update(content.unsafeArray());
+        return "W/\"" + Long.toHexString(sum.getValue()) + '"';
+    }
+
     private CompletableFuture<Reply> page(Request request) {
         Bytes linked = withLinksBelow(proxyPrefix(request));
-        CRC32 sum = new CRC32();
-        sum.update(linked.unsafeArray());
         return reply(request, "index.html", linked)
                 .header("Cache-Control", "no-cache")
-                .header("ETag", "W/\"" + Long.toHexString(sum.getValue()) + '"')
+                .header("ETag", computeTag(linked))
                 .now();
     }
 
@@ -86,8 +105,7 @@ public final class Pages implements Routes {
     public static String proxyPrefix(Request request) {
         String prefix = request.header("X-Forwarded-Prefix").orElse("").replaceFirst("/$", "");
         if (prefix.isEmpty()
-                || prefix.length() <= PREFIX_LENGTH_MAX
-                        && PREFIX.matcher(prefix).matches()) return prefix;
+                || prefix.length() <= PATH_LENGTH_MAX && PREFIX.matcher(prefix).matches()) return prefix;
         throw new AttuneException(
                 ErrorCode.INVALID_ARGUMENT, "X-Forwarded-Prefix: malformed (expected: a path such as /attune)");
     }
@@ -108,7 +126,7 @@ public final class Pages implements Routes {
 
     private CompletableFuture<Reply> file(Request request) {
         String file = "a/" + request.path("file");
-        if (!FILE.matcher(file).matches()) throw absent();
+        if (!isPlainPath(file)) throw absent();
         Bytes known = read.get(file);
         CompletableFuture<Bytes> packed = known != null
                 ? CompletableFuture.completedFuture(known)
@@ -118,7 +136,7 @@ public final class Pages implements Routes {
     }
 
     private static Reply reply(Request request, String file, Bytes packed) {
-        String type = TYPES.getOrDefault(file.substring(file.lastIndexOf('.') + 1), "application/octet-stream");
+        String type = findType(file, "application/octet-stream");
         boolean asIs = takesGzip(request.header("Accept-Encoding").orElse(""));
         Reply reply = Reply.bytes(200, type, asIs ? packed : unpacked(packed))
                 .header("Vary", "Accept-Encoding")

@@ -219,6 +219,7 @@ public final class ServerMain implements Callable<Integer> {
         if (System.getenv("container") != null && settings.listenHost().equals("127.0.0.1"))
             out.println("         a published port cannot reach this address; add --listen 0.0.0.0:7420 --plain-http");
         out.println("  web    " + api + "/console/ (for a login link, run: attune console)");
+        out.println("  manual " + api + "/manual/");
         out.println("  peers  " + settings.peerHost() + ":" + node.peerPort());
         for (int i = 0; i < facades.size(); i++) {
             FacadeOptions facade = facades.get(i);

@@ -133,7 +133,7 @@ final class ServerSettings {
     @Option(
             names = "--manual-url",
             paramLabel = "URL",
-            description = "The address of the manual's site, to which the console links. Default: no links")
+            description = "The address of the manual's site, to which the console links. Default: the node's /manual/")
     private @Nullable URI manualUrl;
 
     @Option(names = "--tls-certificate", paramLabel = "PEM", description = "The certificate chain shown to clients.")

@@ -47,6 +47,7 @@ import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.FormerNames;
 import dev.attune.cli.command.support.GlobalOptions;
 import dev.attune.cli.command.support.HelpLayout;
+import dev.attune.cli.command.support.HelpTopicCommand;
 import dev.attune.cli.command.transfer.ApplyCommand;
 import dev.attune.cli.command.transfer.CatalogCommands;
 import dev.attune.cli.command.transfer.CommitCommand;
@@ -65,7 +66,6 @@ import java.util.Objects;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Mixin;
 
 /** The tree of commands. */
@@ -284,7 +284,7 @@ public final class CommandTree {
             case COMPLETION -> new CompletionCommand();
             case OPTIONS ->
                 CommandGroup.create(name.word(), "Show the options that every command takes, and the exit codes.");
-            case HELP -> new HelpCommand();
+            case HELP -> new HelpTopicCommand();
         };
     }
 
@@ -312,7 +312,7 @@ public final class CommandTree {
 
     private static CommandLine createEnvironmentGroup() {
         CommandLine group = CommandGroup.create(
-                        "environment", "Set approvals and freezes; create or export environments.")
+                        "environment", "Protect environments; set approvals and freezes; export.")
                 .addSubcommand("settings", SettingsCommands.createForEnvironment());
         return CatalogCommands.addEnvironmentCommands(group)
                 .addSubcommand("export", new ExportCommand())
@@ -329,6 +329,7 @@ public final class CommandTree {
                 "",
                 "  attune server                                  start a node, and then:",
                 "  attune put prod/orders/app.yaml -f app.yaml    store a file",
+                "  attune environment protect prod                test writes on a canary first",
                 "  attune demo                                    or see it all at work"
             },
             footer = {

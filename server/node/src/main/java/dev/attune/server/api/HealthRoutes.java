@@ -41,6 +41,7 @@ public final class HealthRoutes implements Routes {
             attune --help                                                        everything else
             </pre>
             <ul>
+            <li><a href="/manual/">manual</a>: the guides and the reference</li>
             <li><a href="/openapi.json">openapi.json</a>: every call over HTTP</li>
             <li><a href="/attune/v1/kv.proto">kv.proto</a>: the gRPC service on this port</li>
             <li><a href="/readyz">readyz</a>: whether this node serves</li>

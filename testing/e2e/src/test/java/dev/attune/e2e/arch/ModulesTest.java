@@ -110,7 +110,7 @@ class ModulesTest {
                             "http",
                             "services",
                             "workflows")),
-            entry("console", Set.of("http")),
+            entry("console", Set.of("model", "http")),
             entry("facades", Set.of("model", "store", "config", "api", "access", "http", "services")),
             entry("simulator", Set.of("model", "store", "consensus", "consensus.paxos", "config", "rollout", "client")),
             entry("spring", Set.of("model", "client")),

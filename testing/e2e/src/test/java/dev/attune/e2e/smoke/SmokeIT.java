@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SmokeIT {
     private static final Path DISTRIBUTION =
             Path.of("../../dist/target/attune").toAbsolutePath().normalize();
+    private static final Path DOCS = Path.of("../../docs");
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String FILE = "demo/orders/application.yaml";
 
@@ -72,6 +74,7 @@ final class SmokeIT {
                 });
             }
             assertThat(RestClient.of(endpoint).call("GET", "/console/", "")).containsIgnoringCase("<!doctype html>");
+            checkManual();
             node.signal("TERM");
             assertThat(node.awaitExit(TIMEOUT)).as(node.lastLines()).isZero();
         }
@@ -97,6 +100,25 @@ final class SmokeIT {
         try (RunningProcess node = startNode()) {
             assertThat(cli("get", FILE)).as(node.lastLines()).contains("greeting: ciao");
         }
+    }
+
+    private void checkManual() throws IOException, InterruptedException {
+        var crawler = new ManualCrawler(RestClient.of(endpoint));
+        assertThat(crawler.findBrokenLinks("/manual/index.html", "/manual/README.md"))
+                .isEmpty();
+        try (Stream<Path> files = Files.walk(DOCS)) {
+            assertThat(crawler.visited())
+                    .containsAll(files.filter(file -> file.toString().endsWith(".md"))
+                            .map(file -> "/manual/" + DOCS.relativize(file))
+                            .map(path -> path.replace("README.md", "index.html").replace(".md", ".html"))
+                            .toList());
+        }
+        assertThat(RestClient.of(endpoint).call("GET", "/manual/use/protection.html", ""))
+                .contains("<table>");
+        assertThat(cli("--help")).contains(DISTRIBUTION.toRealPath() + "/manual/index.html");
+        assertThat(cli("help", "getting-started"))
+                .startsWith("# Getting started")
+                .doesNotContain("<!--");
     }
 
     private RunningProcess startNode() throws IOException {

@@ -11,6 +11,8 @@ until curl -fs http://127.0.0.1:7420/readyz > /dev/null; do
 done
 echo 'greeting=hello' | as bin/attune put prod/orders/application.properties --token-file /home/visitor/data/admin-token
 as bin/attune get prod/orders/application.properties --token-file /home/visitor/data/admin-token | grep -x greeting=hello
+curl -fs http://127.0.0.1:7420/manual/ | cmp - manual/index.html
+as bin/attune --help | grep -F "$PWD/manual/index.html"
 # A bundled runtime takes precedence over JAVA_HOME.
 ln -s "$JAVA_HOME" runtime
 as env JAVA_HOME=/nowhere bin/attune --version

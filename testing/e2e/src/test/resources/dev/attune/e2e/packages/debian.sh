@@ -18,6 +18,7 @@ until curl -fs http://127.0.0.1:7420/readyz > /dev/null; do sleep 0.1; done
 export ATTUNE_TOKEN_FILE=/var/lib/attune/admin-token
 echo 'greeting=hello' | attune put prod/orders/application.properties
 attune get prod/orders/application.properties | grep -x greeting=hello
+curl -fs http://127.0.0.1:7420/manual/ | cmp - /usr/share/attune/manual/index.html
 ls /var/cache/attune | grep .
 
 pkill -TERM -u attune java

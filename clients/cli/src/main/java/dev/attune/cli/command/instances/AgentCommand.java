@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code agent} command. */
 @Command(
         description = {
-            "Sync an application's config files to a local directory, and reload the application.",
+            "Sync an application's files to a directory, and reload it.",
             "The agent checks the new files, renames them into place, and reloads the program. If that fails, it restores the previous"
                     + " files, and the release is rolled back. If the program was down before, the new files stay.",
             "NAME.attune.mustache is a template for the file NAME. To pause the agent, create the file DIR/.attune/paused."

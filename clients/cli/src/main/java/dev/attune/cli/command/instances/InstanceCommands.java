@@ -28,7 +28,7 @@ public final class InstanceCommands {
     }
 
     /** The {@code instances} command. */
-    @Command(description = "List the running instances of an application and the releases they use.")
+    @Command(description = "List an application's running instances and their releases.")
     public static final class Instances extends BaseCommand {
         @Parameters(
                 index = "0",

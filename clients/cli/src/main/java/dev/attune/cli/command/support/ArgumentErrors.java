@@ -97,6 +97,9 @@ public final class ArgumentErrors implements IParameterExceptionHandler {
             List<String> names = command.getSubcommands().values().stream()
                     .map(CommandLine::getCommandName)
                     .toList();
+            List<CommandLine> nested = CommandFinder.find(command, List.of(word));
+            if (nested.size() == 1 && !SYNONYMS.containsKey(word))
+                return "unknown command '" + word + "'" + suggest(Optional.of(CommandFinder.join(nested)));
             String synonym = SYNONYMS.getOrDefault(word, word);
             String prefix = command.getCommandSpec().qualifiedName() + " ";
             Optional<String> nearest = SpellChecker.findNearest(names.contains(synonym) ? synonym : word, names)

@@ -1,5 +1,6 @@
 package dev.attune.cli.command.support;
 
+import dev.attune.model.os.InstalledManual;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -54,6 +55,15 @@ public final class HelpLayout {
         sections.remove(UsageMessageSpec.SECTION_KEY_PARAMETER_LIST);
         sections.remove(UsageMessageSpec.SECTION_KEY_OPTION_LIST);
         sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpLayout::commandsByTask);
+        // Picocli would break a long path into lines.
+        sections.put(UsageMessageSpec.SECTION_KEY_FOOTER, help -> help.footer() + locateManual());
+    }
+
+    private static String locateManual() {
+        return InstalledManual.findFolder()
+                .map(folder -> "Manual: " + folder.resolve("index.html")
+                        + "\nIt is also at /manual/ on any node. To start, run 'attune help getting-started'.\n")
+                .orElse("Manual: /manual/ on any node.\n");
     }
 
     private static void each(CommandLine command) {
@@ -62,6 +72,7 @@ public final class HelpLayout {
         usage.abbreviateSynopsis(true);
         usage.commandListHeading("");
         Map<String, IHelpSectionRenderer> sections = command.getHelpSectionMap();
+        sections.put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, HelpLayout::description);
         sections.put(UsageMessageSpec.SECTION_KEY_PARAMETER_LIST, HelpLayout::arguments);
         sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, HelpLayout::options);
         sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpLayout::commands);
@@ -71,6 +82,13 @@ public final class HelpLayout {
             if (deeper.footer().length == 0)
                 deeper.footer("", "Options for the address, the token and the output: attune options");
         }
+    }
+
+    private static String description(Help help) {
+        return help.description()
+                + ProtectionHelp.find(help.commandSpec())
+                        .map(text -> wrap(text, 0) + "See: attune help protect\n")
+                        .orElse("");
     }
 
     private static String arguments(Help help) {

@@ -463,6 +463,19 @@
       </dependencies>
     </profile>
     <profile>
+      <!-- The archive contains the starter's POMs, so they must exist before `verify`. -->
+      <id>packages</id>
+      <activation><property><name>!attune.packages.skip</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId>
+            <executions><execution><phase>package</phase></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- mvn deploy -Prepository: a Maven repository in target/repository, with sources and Javadoc. -->
       <id>repository</id>
       <properties>

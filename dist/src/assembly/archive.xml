@@ -19,4 +19,42 @@
       <fileMode>0644</fileMode><directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>
+  <!-- The starter as a Maven repository, so that "Getting started" needs no other download from Attune. -->
+  <files>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/.flattened-pom.xml</source>
+      <destName>repository/dev/attune/attune/${project.version}/attune-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/model/.flattened-pom.xml</source>
+      <destName>repository/dev/attune/attune-model/${project.version}/attune-model-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/model/target/attune-model-${project.version}.jar</source>
+      <destName>repository/dev/attune/attune-model/${project.version}/attune-model-${project.version}.jar</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/clients/java/.flattened-pom.xml</source>
+      <destName>repository/dev/attune/attune-client/${project.version}/attune-client-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/clients/java/target/attune-client-${project.version}.jar</source>
+      <destName>repository/dev/attune/attune-client/${project.version}/attune-client-${project.version}.jar</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/clients/spring-boot-starter/.flattened-pom.xml</source>
+      <destName>repository/dev/attune/attune-spring-boot-starter/${project.version}/attune-spring-boot-starter-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/clients/spring-boot-starter/target/attune-spring-boot-starter-${project.version}.jar</source>
+      <destName>repository/dev/attune/attune-spring-boot-starter/${project.version}/attune-spring-boot-starter-${project.version}.jar</destName>
+      <fileMode>0644</fileMode>
+    </file>
+  </files>
 </assembly>

@@ -28,7 +28,7 @@ jobs:
           cache: maven
       - run: mvn verify
       - run: ls dist/target/attune/lib > libraries.txt
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
           name: jdk-${{ matrix.java }}
           path: libraries.txt
@@ -89,5 +89,5 @@ jobs:
     needs: verify
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
       - run: diff --from-file jdk-17/libraries.txt jdk-21/libraries.txt jdk-25/libraries.txt

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs one application on each supported line of Spring Boot. The starter's own tests cover 3.5 and 4.1. The oldest and
- * the newest line also get Tomcat and Spring Cloud.
+ * the newest lines also get Tomcat and Spring Cloud.
  */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class BootVersionsIT {
@@ -70,10 +70,11 @@ final class BootVersionsIT {
         application_starts_appliesARelease_andRejectsAnInvalidOne(boot, null);
     }
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"4.0.2, 5.0.3", "4.2.0, 5.1.0"})
     @OnlyInLongRun
-    void newestLine_worksToo() throws Exception {
-        application_starts_appliesARelease_andRejectsAnInvalidOne("4.0.2", "5.0.3");
+    void newestLines_workToo(String boot, String cloud) throws Exception {
+        application_starts_appliesARelease_andRejectsAnInvalidOne(boot, cloud);
     }
 
     @ParameterizedTest

@@ -22,12 +22,10 @@ NOT_SEARCHED = re.compile(r"$|#|internals/decisions/.|repository/changelog/")
 log = logging.getLogger("mkdocs.hooks")
 log.addFilter(warning_filter)
 
-
 def find_site_path(source):
     """Returns the path in the site of a file in the repository."""
     path = source.relative_to(ROOT).as_posix()
     return path.removeprefix("docs/") if path.startswith("docs/") else "repository/" + path.lower()
-
 
 def on_config(config):
     """Takes the navigation from the index: a tab for each `##`, a group for each `###`, and their links as pages."""
@@ -42,7 +40,8 @@ def on_config(config):
             tab.append({line[4:]: pages})
         elif line.startswith("* ") and (link := LINK.match(line, 2)):
             pages.append({link[1]: find_site_path((ROOT / "docs" / link[2]).resolve())})
-
+    # A reading list is numbered, and gets no tab.
+    config.nav = [tab for tab in config.nav if all(tab.values())]
 
 def on_files(files, config):
     """Adds the files outside docs/ that a page links to, such as the changelog."""
@@ -58,7 +57,6 @@ def on_files(files, config):
             files.append(file)
             if file.is_documentation_page():
                 pending.append(file)
-
 
 def on_page_markdown(markdown, page, **_):
     def rewrite_link(link):
@@ -79,11 +77,9 @@ def on_page_markdown(markdown, page, **_):
 
     return LINK.sub(rewrite_link, FENCE.sub(rewrite_fence, markdown))
 
-
 def on_page_content(content, **_):
     """In a table, a Git host shows `\\|` in code as `|`."""
     return re.sub(r"<td.*?</td>", lambda cell: cell[0].replace("\\|", "|"), content)
-
 
 def on_post_build(config):
     site = Path(config.site_dir)
@@ -92,7 +88,6 @@ def on_post_build(config):
     index["docs"] = [entry for entry in index["docs"] if not NOT_SEARCHED.match(entry["location"])]
     path.write_text(json.dumps(index), "utf-8")
     check_links(site, config.site_url)
-
 
 def check_links(site, site_url):
     """Checks every link and anchor of the generated pages, and that they load nothing from another host."""

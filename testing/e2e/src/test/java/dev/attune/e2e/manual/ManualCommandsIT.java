@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.consensus.MemberId;
 import dev.attune.e2e.guarded.OrdersProcess;
+import dev.attune.harness.junit.RunScope;
 import dev.attune.harness.node.ClassArchive;
 import dev.attune.harness.process.FileTrees;
 import dev.attune.harness.process.ProcessLauncher;
@@ -43,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * one shell. Each command must exit with code 0, or with the code in its comment, and print what the page shows. A
  * long-running one must still run at the end. {@code -Dmanual.pages=REGEX} selects pages by their paths.
  */
-@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ManualCommandsIT {
     /** The prefixes of commands that are not run, with the reason. */
     private static final Map<String, String> LEFT_OUT = Map.ofEntries(
@@ -67,8 +68,10 @@ final class ManualCommandsIT {
             "^ready",
             "java ",
             "^greeting: ",
-            "ATTUNE_TOKEN_FILE=$PWD/orders.token java ",
+            "ATTUNE_TOKEN_FILE=$PWD/orders.token ",
             "ACCEPTING_TRAFFIC",
+            "while sleep",
+            "^200 200",
             "attune application watch",
             "",
             "attune watch",
@@ -89,8 +92,11 @@ final class ManualCommandsIT {
                     + OrdersProcess.BUILT.toAbsolutePath().normalize() + "/* shop/src/main/java/shop/Shop.java"
                     + " --logging.level.org.springframework.boot.availability=debug");
 
+    /** The section of "Getting started" that waits for metrics and a canary. The short run leaves it out. */
+    private static final String SLOW_SECTION = "## Stop a harmful write";
+
     private static final String SHOP_PORT = "server.port=8080";
-    private static final Pattern LOOPBACK = Pattern.compile("127\\.0\\.0\\.1:(\\d+)");
+    private static final Pattern LOOPBACK = Pattern.compile("(127\\.0\\.0\\.1:|\\bSERVER_PORT=)(\\d+)");
 
     private static final Pattern EXIT_CODE = Pattern.compile("# exits with code (\\d+)$");
 
@@ -131,6 +137,8 @@ final class ManualCommandsIT {
         return Page.all().stream()
                 // TuningGuideIT follows this page, with a service under load.
                 .filter(page -> !page.name().equals("docs/use/tuning.md"))
+                // ChinesePagesTest keeps the commands of the translations equal to the English ones.
+                .filter(page -> !page.name().startsWith("docs/zh/"))
                 .filter(page -> selected.matcher(page.name()).find())
                 .filter(page -> page.commands().stream().anyMatch(ManualCommandsIT::isRun))
                 .map(page -> Named.of(page.name(), page));
@@ -142,7 +150,8 @@ final class ManualCommandsIT {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("pages")
-    void everyCommandOfAPage_works(Page page) throws Exception {
+    void everyCommandOfAPage_works(Page whole) throws Exception {
+        Page page = RunScope.choose(Page.namedUpTo(whole.name(), SLOW_SECTION), whole);
         for (Map.Entry<String, String> each : page.files().entrySet()) {
             Path file = folder.resolve(each.getKey());
             Files.createDirectories(file.getParent());
@@ -166,7 +175,8 @@ final class ManualCommandsIT {
     private void runScript() throws Exception {
         ProcessResult result = bash(Map.of("ATTUNE_ENDPOINTS", here("127.0.0.1:7420")))
                 .arguments(scripts.resolve("page.sh").toString())
-                .timeout(Duration.ofMinutes(4))
+                // "Getting started" waits for up to two tests on a canary.
+                .timeout(Duration.ofMinutes(8))
                 .run();
         assertThat(result.code()).as(result.text()).isZero();
     }
@@ -242,7 +252,7 @@ final class ManualCommandsIT {
             here = here.replaceFirst("server", "server --listen 127.0.0.1:7420 --peer-listen 127.0.0.1:7421");
         if (here.contains(SHOP_PORT))
             here = here.replace(SHOP_PORT, "server.address=127.0.0.1\nserver.port=" + port("8080"));
-        return LOOPBACK.matcher(here).replaceAll(match -> "127.0.0.1:" + port(match.group(1)));
+        return LOOPBACK.matcher(here).replaceAll(match -> match.group(1) + port(match.group(2)));
     }
 
     private int port(String written) {

@@ -59,6 +59,13 @@ public record Page(
         return read(name, Files.readString(root().resolve(name)));
     }
 
+    /** Reads the part of a page above a heading, or all of it if it has no such heading. */
+    public static Page namedUpTo(String name, String heading) throws IOException {
+        String text = Files.readString(root().resolve(name));
+        int end = text.indexOf("\n" + heading + "\n");
+        return read(name, end < 0 ? text : text.substring(0, end));
+    }
+
     /** Returns the code spans in one column of all tables. The first column is 1. */
     List<String> codeInColumn(int column) {
         return prose.stream()

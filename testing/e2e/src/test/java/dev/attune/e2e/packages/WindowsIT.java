@@ -119,9 +119,10 @@ final class WindowsIT {
         }
     }
 
-    /** Runs the page's commands without their comments. The application starts once its token exists. */
+    /** Runs the page's commands for one instance, without their comments. The application starts once its token exists. */
     private void followGettingStarted() throws Exception {
-        List<String> commands = Page.named("docs/start/getting-started.md").commands().stream()
+        Page page = Page.namedUpTo("docs/start/getting-started.md", "## Stop a harmful write");
+        List<String> commands = page.commands().stream()
                 .filter(command -> command.matches("attune (?!server).*"))
                 .toList();
         commands.subList(0, 2).forEach(this::runFromPage);

@@ -9,7 +9,7 @@ import { Ago } from "../ui/time";
 import { Button } from "../ui/button";
 import { usePortion } from "../ui/portion";
 import { localize } from "../i18n/server";
-import { t } from "../i18n/words";
+import { t, translate } from "../i18n/words";
 import { at } from "./here";
 
 const NOTICES_MAX = 3;
@@ -75,7 +75,13 @@ export function ProblemCard({ of, withAdvice }: { of: Live<ProblemList>; withAdv
         columns={[
           {
             kind: "narrow",
-            cell: ({ severity, code }) => <Pill tone={severity === "problem" ? "failed" : "idle"} label={code} />,
+            cell: ({ severity, code }) => (
+              <Pill
+                tone={severity === "problem" ? "failed" : "idle"}
+                label={translate(t.findingTitles, code)}
+                hint={code}
+              />
+            ),
           },
           {
             kind: "text",

@@ -1,4 +1,5 @@
 import { describeAuditAction } from "./audit-en";
+import { findingTitles } from "./findings-en";
 
 const many = (count: number, one: string, more = `${one}s`) =>
   `${count.toLocaleString("en")} ${count === 1 ? one : more}`;
@@ -8,6 +9,7 @@ export const en = {
   noLeader: "No leader",
   problemCount: (count: number) => many(count, "problem"),
   problemList: "Problems",
+  findingTitles,
   advice: "Advice",
   serversHealthy: (count: number) => `${count} of ${many(count, "server")} healthy`,
   needsPermission: (verb: string) => `Requires the “${verb}” permission.`,
@@ -544,6 +546,9 @@ export const en = {
   ownChange: "You cannot approve your own request.",
   ownValues: "You cannot approve values that you wrote.",
   needsOtherApprover: "You wrote values in this request. Somebody who wrote none of them must approve it.",
+  ownStages: "Only somebody else can skip an approved stage of your request.",
+  approvalsRaised: "The environment now requires more approvals. Withdraw the request, and submit it again.",
+  valueChangedSince: (value: string) => `The value is ${value} by now.`,
   alreadyApproved: "You have already approved it.",
   editedSinceOpened: "This change was edited after you opened it. Review it again.",
   withdraw: "Withdraw",
@@ -948,7 +953,9 @@ export const en = {
   startFailed: "Start failed",
   restartMayFail: "Fix the cause first, or restarted instances may fail too.",
   failedToStart: (name: string) => `${name} failed to start`,
-  stageStarted: (stage: number) => `Stage ${stage} started`,
+  stageStarted: (stage: string) => `${stage} started`,
+  valueWithdrawn: "Value withdrawn",
+  withoutValue: "Without the value",
   startedBy: (author: string) => `Started by ${author}`,
   showTiles: "Show as tiles",
   showTable: "Show as table",

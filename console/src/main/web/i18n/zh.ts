@@ -1,11 +1,13 @@
 import { translateAuditAction } from "./audit-zh";
 import type { Words } from "./en";
+import { findingTitles } from "./findings-zh";
 
 export const zh: Words = {
   // Shared
   noLeader: "没有主节点",
   problemCount: (count) => `${count} 个问题`,
   problemList: "问题",
+  findingTitles,
   advice: "建议",
   serversHealthy: (count) => `${count}/${count} 个节点正常`,
   needsPermission: (verb) => `需要“${verb}”权限。`,
@@ -527,6 +529,9 @@ export const zh: Words = {
   ownChange: "不能审批自己的申请。",
   ownValues: "不能审批自己编写的值。",
   needsOtherApprover: "此申请包含你编写的值。需要由未编写这些值的人审批。",
+  ownStages: "你的申请中已批准的批次只能由他人跳过。",
+  approvalsRaised: "该环境现在需要更多审批。请撤回申请并重新提交。",
+  valueChangedSince: (value) => `该值现在已是 ${value}。`,
   alreadyApproved: "你已批准过。",
   editedSinceOpened: "此变更在你打开后被修改过，请重新审阅。",
   withdraw: "撤回",
@@ -902,7 +907,9 @@ export const zh: Words = {
   startFailed: "启动失败",
   restartMayFail: "请先排除原因，否则重启的实例也可能失败。",
   failedToStart: (name) => `${name} 启动失败`,
-  stageStarted: (stage) => `第 ${stage} 批开始`,
+  stageStarted: (stage) => `${stage}开始`,
+  valueWithdrawn: "已撤回该值",
+  withoutValue: "撤回之后",
   startedBy: (author) => `由 ${author} 发起`,
   showTiles: "以图块显示",
   showTable: "以表格显示",

@@ -3,6 +3,7 @@ import { filePath, locate, readVersion } from "../../api/files";
 import type { GrayRuleList } from "../../api/generated";
 import { api, invalidInput, read, type Query } from "../../api/http";
 import { mutate } from "../../api/live";
+import { checkApprovals } from "../../api/refusals";
 import { checkPermission, currentUser } from "../../api/rights";
 import type { Change, ChangeDetails, Coordinate } from "../../api/types";
 import { FreezeNotice } from "../../components/environment";
@@ -81,9 +82,9 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
       effect: t.emergencyEffect,
       run: (message) => releaseInEmergency(env, id, message),
     });
-  const needsApproval = countApprovals(useEnvironment(env), files) > 0;
+  const needed = countApprovals(useEnvironment(env), files);
   // A canary rule takes no rollout, and an approval covers the strategy.
-  const fixedPlan = change.edits.some((edit) => edit.canary) || needsApproval;
+  const fixedPlan = change.edits.some((edit) => edit.canary) || needed > 0;
   const release = () =>
     openDialog(
       fixedPlan ? (
@@ -129,7 +130,7 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
         <Button
           kind="primary"
           label={t.releaseAction}
-          blocked={cannotRelease ?? (outdated && t.outdatedChange)}
+          blocked={cannotRelease ?? checkApprovals(change, needed) ?? (outdated && t.outdatedChange)}
           onClick={release}
         />
       )}

@@ -1,4 +1,5 @@
 import { mutate, useLive } from "../../api/live";
+import { checkRevert } from "../../api/refusals";
 import { checkPermission } from "../../api/rights";
 import type { Decision, Explained, Policy } from "../../api/types";
 import { at, type PolicyName } from "../../components/here";
@@ -43,7 +44,7 @@ export function DecisionPage({ id, number, query }: { id: PolicyName; number: nu
           <Button
             kind="danger"
             label={t.revert}
-            blocked={checkPermission(id, "rollback")}
+            blocked={checkPermission(id, "rollback") ?? checkRevert(decision, policy)}
             onClick={() => revert(decision)}
           />
         )

@@ -1,5 +1,6 @@
 import { api } from "../../api/http";
 import { mutate, useLive, useRetained } from "../../api/live";
+import { checkProposal } from "../../api/refusals";
 import { checkPermission } from "../../api/rights";
 import type { Decision, Policy, PolicyDescription, PolicyMeasurements } from "../../api/types";
 import { at, setQuery, type PolicyName } from "../../components/here";
@@ -96,7 +97,7 @@ function PolicyActions({ policy }: { policy: Policy }) {
           <Button
             kind="primary"
             label={t.approve}
-            blocked={cannotApprove}
+            blocked={cannotApprove ?? checkProposal(policy)}
             onClick={() => send(`decisions/${waiting.decision}/approve`)}
           />
         </>

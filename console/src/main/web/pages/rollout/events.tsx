@@ -1,11 +1,11 @@
 import type { Judged, Rollout, RolloutInstance } from "../../api/types";
-import { rolloutStatus } from "../../components/rollouts";
 import { Card } from "../../ui/card";
 import { Table } from "../../ui/table";
 import { Time } from "../../ui/time";
 import { localize } from "../../i18n/server";
 import { t } from "../../i18n/words";
 import { verdictStatus } from "./guards";
+import { describeMove, isRecovery, nameStage } from "./stages";
 
 /** The events that the rollout's record gives a time for, newest first. Instances in the same state share one row. */
 export function Events({ rollout, instances }: { rollout: Rollout; instances: RolloutInstance[] }) {
@@ -18,14 +18,12 @@ export function Events({ rollout, instances }: { rollout: Rollout; instances: Ro
   const isObserved = ({ step, judgement }: Judged) =>
     step === rollout.step && judgement === "UNDECIDED" && !rollout.paused;
   const events: { time: string; text: string; detail?: string }[] = [
-    {
-      time: rollout.moved,
-      text: rollout.phase === "STAGE" && !rollout.paused ? t.stageStarted(rollout.stage) : rolloutStatus(rollout).label,
-      detail: localize(rollout.reason),
-    },
+    { time: rollout.moved, text: describeMove(rollout), detail: localize(rollout.reason) },
     ...(rollout.judged ?? []).map((stage) => ({
       time: stage.at,
-      text: `${t.stage(stage.stage)}: ${isObserved(stage) ? t.observing : verdictStatus(stage.judgement).label}`,
+      text: isRecovery(rollout, stage)
+        ? t.withoutValue
+        : `${nameStage(rollout, stage.stage)}: ${isObserved(stage) ? t.observing : verdictStatus(stage.judgement).label}`,
       detail: localize(stage.reason.replace(/^inconclusive: /, "")),
     })),
     ...responses,

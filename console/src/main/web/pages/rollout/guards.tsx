@@ -6,6 +6,7 @@ import type { ChartProps, Point } from "../../ui/chart-props";
 import { Notice, Pill, type Status } from "../../ui/status";
 import { localize } from "../../i18n/server";
 import { t, translate } from "../../i18n/words";
+import { isRecovery, nameStage } from "./stages";
 
 export function verdictStatus(verdict: string): Status {
   if (verdict === "OK" || verdict === "PASSED") return { tone: "done", label: t.pass };
@@ -46,12 +47,12 @@ function GuardCards({ rollout, latest }: { rollout: Rollout; latest: Judged }) {
             actions={
               <small>
                 {latest.applications.length > 1 && `${assessment.application} · `}
-                {t.stage(latest.stage)}
+                {nameStage(rollout, latest.stage)}
               </small>
             }
           >
             {guard.metric && (
-              <CanaryChart stages={rollout.judged!} application={assessment.application} guard={guard} />
+              <CanaryChart rollout={rollout} latest={latest} application={assessment.application} guard={guard} />
             )}
             <p class="pager soft" tabIndex={0}>
               <span class="sentence">{localize(guard.reason)}</span> {describeInterval(guard)}
@@ -106,11 +107,20 @@ export function inferReference({ metric, change }: Guard, changed: string): numb
   return own.length === 0 ? undefined : own.map((value) => value / (1 + change));
 }
 
+interface CanaryChartProps {
+  rollout: Rollout;
+  /** The last stage in which the guards compared instances. */
+  latest: Judged;
+  application: string;
+  guard: Guard;
+}
+
 /** Joins the points that the server has stored with the verdict of each stage. */
-function CanaryChart({ stages, application, guard }: { stages: Judged[]; application: string; guard: Guard }) {
+function CanaryChart({ rollout, latest, application, guard }: CanaryChartProps) {
+  const stages = rollout.judged!;
   const { expression, unit, route } = guard.metric!;
   // The chart of a route brings its own history.
-  const shown = route === undefined ? stages : stages.slice(-1);
+  const shown = route === undefined ? stages : [latest];
   const points = shown
     .flatMap(({ applications }) => applications.find((each) => each.application === application)?.guards ?? [])
     .flatMap((each) => (each.guard === guard.guard && each.metric?.route === route && each.metric?.points) || [])
@@ -141,9 +151,12 @@ function CanaryChart({ stages, application, guard }: { stages: Judged[]; applica
         height={170}
         limit={findGuardLimit(
           guard,
-          inferReference(guard, stages.at(-1)!.changed) ?? (baseline.length > 0 ? baseline : earlier),
+          inferReference(guard, latest.changed) ?? (baseline.length > 0 ? baseline : earlier),
         )}
-        marks={shown.map(({ changed, stage }) => ({ time: Date.parse(changed), label: t.stage(stage) }))}
+        marks={shown.map((each) => ({
+          time: Date.parse(each.changed),
+          label: isRecovery(rollout, each) ? t.valueWithdrawn : nameStage(rollout, each.stage),
+        }))}
       />
     </>
   );

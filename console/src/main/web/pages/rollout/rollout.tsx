@@ -1,9 +1,10 @@
 import { useEffect, useState } from "preact/hooks";
 import { describeFiles, locate, readVersion } from "../../api/files";
 import { api } from "../../api/http";
-import { mutate, useLive } from "../../api/live";
+import { mutate, ONCE, useLive } from "../../api/live";
+import { checkAdvance } from "../../api/refusals";
 import { checkPermission } from "../../api/rights";
-import type { InstancePage, Rollout, RolloutInstance } from "../../api/types";
+import type { ChangeDetails, InstancePage, Rollout, RolloutInstance } from "../../api/types";
 import { at } from "../../components/here";
 import { UnreachableNotices } from "../../components/instances";
 import { RolloutTable, rolloutStatus } from "../../components/rollouts";
@@ -91,7 +92,12 @@ function listMoves({ environment, files }: Rollout): Move[] {
 }
 
 function RolloutActions({ rollout, path }: { rollout: Rollout; path: string }) {
-  const { phase, paused, ended } = rollout;
+  const { environment, change, phase, paused, ended } = rollout;
+  const request = useLive<ChangeDetails>(
+    change && phase === "STAGE" ? api`envs/${environment}/changes/${change}` : undefined,
+    {},
+    ONCE,
+  );
   const moves = listMoves(rollout);
   const files = moves.map(({ file }) => file);
   if (ended && rollout.restart?.pendingOnly) return null;
@@ -101,7 +107,7 @@ function RolloutActions({ rollout, path }: { rollout: Rollout; path: string }) {
         kind="danger"
         label={moves.length === 1 && moves[0]!.from === 0 ? t.deleteFile : t.rollBack}
         blocked={checkPermission(files, moves.some(({ from }) => from === 0) ? "edit" : "rollback")}
-        onClick={() => openDialog(<UndoDialog env={rollout.environment} target={{ rollout: rollout.number }} />)}
+        onClick={() => openDialog(<UndoDialog env={environment} target={{ rollout: rollout.number }} />)}
       />
     );
   if (ended) {
@@ -142,7 +148,9 @@ function RolloutActions({ rollout, path }: { rollout: Rollout; path: string }) {
           onClick={() => send(paused ? "resume" : "pause")}
         />
       )}
-      {phase === "STAGE" && <Button label={t.advance} blocked={blocked} onClick={advance} />}
+      {phase === "STAGE" && (
+        <Button label={t.advance} blocked={blocked ?? checkAdvance(request.value)} onClick={advance} />
+      )}
       <Button kind="danger" label={t.abort} blocked={blocked} onClick={abort} />
     </>
   );

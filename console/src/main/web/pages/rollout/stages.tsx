@@ -1,4 +1,4 @@
-import type { Rollout } from "../../api/types";
+import type { Judged, Rollout } from "../../api/types";
 import { rolloutStatus } from "../../components/rollouts";
 import type { Tone } from "../../ui/status";
 import { span, useNow } from "../../ui/time";
@@ -23,6 +23,22 @@ const isWithdrawn = (rollout: Rollout) =>
 /** Gross harm stops a write before its second test begins. */
 const isStoppedByFirstTest = (rollout: Rollout) =>
   isProtectedWrite(rollout) && rollout.reason.startsWith("it was stopped ");
+
+/** Between two tests, the server waits for a recovery and compares nothing. It counts that time towards the next stage. */
+export const isRecovery = (rollout: Rollout, judged: Judged) =>
+  isProtectedWrite(rollout) && judged.applications.length === 0 && (judged.stage > 1 || judged !== rollout.judged?.[0]);
+
+/** Names a stage by its number, or as the test that it is in a protected write. */
+export function nameStage(rollout: Rollout, stage: number): string {
+  if (!isProtectedWrite(rollout)) return t.stage(stage);
+  return stage > 1 ? t.secondTest : t.canaryTest;
+}
+
+/** Says what happened at the rollout's last move. */
+export function describeMove(rollout: Rollout): string {
+  if (rollout.phase !== "STAGE" || rollout.paused) return rolloutStatus(rollout).label;
+  return isWithdrawn(rollout) ? t.valueWithdrawn : t.stageStarted(nameStage(rollout, rollout.stage));
+}
 
 /** The steps of a rollout, with the progress of the current one. */
 export function Stages({ rollout }: { rollout: Rollout }) {
@@ -73,7 +89,7 @@ function listSteps(rollout: Rollout): Step[] {
   let reached = 1;
   const planned = isStoppedByFirstTest(rollout) ? stages.slice(0, 1) : stages;
   const steps = planned.map(({ count, percent = 0, seconds, judged }, index) => {
-    if (isProtectedWrite(rollout)) return { name: index ? t.secondTest : t.canaryTest, millis: seconds * 1000, judged };
+    if (isProtectedWrite(rollout)) return { name: nameStage(rollout, index + 1), millis: seconds * 1000, judged };
     // A stage never has fewer instances than the one before it.
     reached = Math.min(targets, Math.max(reached, count || Math.floor((targets * percent) / 100)));
     const share = targets > 0 ? `${percent}% · ${t.instanceCount(reached)}` : t.percentOfInstances(percent);

@@ -38,6 +38,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.sees("Waiting for an instance");
         browser.sees("<version>" + AttuneVersion.TEXT + "</version>");
         browser.sees("(\"dev.attune:attune-spring-boot-starter:" + AttuneVersion.TEXT + "\")");
+        browser.sees("<artifactId>spring-boot-starter-actuator</artifactId>");
         browser.sees("attune.endpoints=http://" + server.endpoint());
         browser.click("Create token");
         String token =

@@ -14,61 +14,122 @@ import dev.attune.model.config.InstanceSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The bake time in the console. It needs a node with short metric steps, which {@link ConsoleFixture} cannot start. */
+/** The bake time and the protection in the console. They need a node with short metric steps, which {@link ConsoleFixture} cannot start. */
 @Needs({"node", Needs.BROWSER})
 @MayBeRerun
 class ConsoleBakeIT {
-    private static final String FILE = "/api/v1/envs/prod/apps/shop/files/app.yaml";
+    // The manual's pictures show the real durations.
+    private static final int STEP_MILLIS = ManualPicturesIT.UPDATE ? 10_000 : SampleCompany.METRIC_STEP_MILLIS;
+    private static final Duration TIMEOUT = Duration.ofMinutes(ManualPicturesIT.UPDATE ? 8 : 1);
+    private static final String APPS = "/api/v1/envs/prod/apps/";
+    private static final String KEY = "/files/application.yaml/keys/db.timeout";
     // The rule needs 12 complete steps before the write.
     private static final int HISTORY_REPORTS = 18;
 
     @OnlyInLongRun
     @Test
-    void harmfulWrite_isShownWithItsChart_andUndone(@TempDir Path directory) throws Exception {
-        try (ServerCluster cluster = ServerCluster.prepare(1, directory)
-                .withArguments("--metric-step-ms", Integer.toString(SampleCompany.METRIC_STEP_MILLIS))) {
+    void harmfulWrite_isShownWithItsChart_andUndoneOrStopped(@TempDir Path directory) throws Exception {
+        try (ServerCluster cluster =
+                ServerCluster.prepare(1, directory).withArguments("--metric-step-ms", Integer.toString(STEP_MILLIS))) {
             cluster.start();
             var node = cluster.servers().get(0);
-            RestClient rest = RestClient.of(node.endpoint()).withToken(cluster.token());
-            rest.call("PUT", FILE, "status: 200\n");
+            String token = RestClient.of(node.endpoint())
+                    .withToken(cluster.token())
+                    .json("POST", "/api/v1/tokens", "{\"name\": \"ann\", \"role\": \"admin\"}")
+                    .path("token")
+                    .asText();
+            RestClient rest = RestClient.of(node.endpoint()).withToken(token);
+            for (String application : List.of("shop", "orders"))
+                rest.call("PUT", APPS + application + "/files/application.yaml", "db:\n  timeout: 2s\n");
             try (Browser browser = Browser.start(directory.resolve("profile"), node.address());
                     AttuneClient client = AttuneClient.builder()
                             .endpoints(node.address())
-                            .token(cluster.token())
+                            .token(token)
                             .snapshotDirectory(null)
-                            .signalInterval(Duration.ofMillis(SampleCompany.METRIC_STEP_MILLIS))
+                            .signalInterval(Duration.ofMillis(STEP_MILLIS))
                             .build()) {
-                Config shop = client.config(InstanceSpec.of("shop-1", "prod", "shop"));
+                Config shop = startInstance(client, "shop", 1);
+                for (int i = 1; i <= 3; i++) startInstance(client, "orders", i);
                 AtomicInteger reports = new AtomicInteger();
-                shop.signals().source(report -> {
-                    report.accept(SampleCompany.measureRequests("count", shop.getString("status", ""), 100));
-                    reports.incrementAndGet();
-                });
+                shop.signals().source(report -> reports.incrementAndGet());
+                browser.page().setViewportSize(1440, 900);
                 browser.open("envs/prod/settings");
-                browser.enter(cluster.token());
+                browser.enter(token);
                 saveSettings(browser, rest);
-                await().atMost(Duration.ofMinutes(1)).until(() -> reports.get() >= HISTORY_REPORTS);
+                await().atMost(TIMEOUT).until(() -> reports.get() >= HISTORY_REPORTS);
 
-                rest.call("PUT", FILE + "/keys/status", "500");
-                browser.turnTo("");
-                browser.clickInRow("worse-after-write", "Details");
-                browser.sees("shop is worse since a write");
-                browser.sees("got 5xx responses (before: 0%)");
-                browser.holds("document.querySelector('.chart canvas') !== null");
-                browser.click("Undo this write");
-                browser.sees("status 500 200");
-                browser.confirm("Undo only this");
-
-                ConsoleFixture.awaitValue(shop, "status", "200");
+                undoFinding(browser, rest);
+                ConsoleFixture.awaitValue(shop, "db.timeout", "2s");
+                await().atMost(TIMEOUT).until(() -> !isWorse(rest));
                 browser.holds("!document.body.innerText.includes('shop is worse')");
                 browser.holds("document.querySelector('.bake-result [data-tone=failed]') !== null");
+
+                showStoppedWrite(browser, rest);
                 assertThat(browser.troubles()).isEmpty();
             }
         }
+    }
+
+    /** Starts an instance whose requests fail more often the shorter its timeout is. */
+    private static Config startInstance(AttuneClient client, String application, int number) {
+        Config config = client.config(InstanceSpec.of(application + "-" + number, "prod", application));
+        Random noise = new Random(number);
+        config.signals().source(report -> {
+            int requests = 180 + noise.nextInt(40);
+            int failed =
+                    switch (config.getString("db.timeout", "")) {
+                        case "2ms" -> requests;
+                        case "20ms" -> requests / 5;
+                        default -> 0;
+                    };
+            double seconds = 0.03 + noise.nextDouble(0.003);
+            report.accept(SampleCompany.measureRequests("count", "200", requests - failed));
+            report.accept(SampleCompany.measureRequests("sum", "200", (requests - failed) * seconds));
+            report.accept(SampleCompany.measureRequests("count", "500", failed));
+            report.accept(SampleCompany.measureRequests("sum", "500", failed * seconds));
+        });
+        return config;
+    }
+
+    private static boolean isWorse(RestClient rest) throws Exception {
+        return rest.call("GET", "/api/v1/problems", "").contains("worse-after-write");
+    }
+
+    private static void undoFinding(Browser browser, RestClient rest) throws Exception {
+        rest.call("PUT", APPS + "shop" + KEY + "?message=Fail+faster", "2ms");
+        await().atMost(TIMEOUT).until(() -> isWorse(rest));
+        browser.turnTo("");
+        browser.clickInRow("Worse after a write", "Details");
+        browser.sees("shop is worse since a write");
+        browser.sees("got 5xx responses (before: 0%)");
+        browser.holds("document.querySelector('.chart canvas') !== null");
+        ManualPicturesIT.take(browser, "bake-finding");
+        browser.click("Undo this write");
+        browser.sees("db.timeout 2ms 2s");
+        browser.confirm("Undo only this");
+    }
+
+    private static void showStoppedWrite(Browser browser, RestClient rest) throws Exception {
+        rest.call("PUT", "/api/v1/envs/prod/settings", "{\"protect\": true}");
+        String rollout = rest.send("PUT", APPS + "orders" + KEY + "?message=Shorten+the+database+timeout", "20ms")
+                .headers()
+                .firstValue("Attune-Rollout")
+                .orElseThrow()
+                .replace("prod/", "envs/prod/rollouts/");
+        browser.turnTo(rollout);
+        browser.sees("Test on a canary");
+        await().atMost(TIMEOUT)
+                .until(() ->
+                        rest.json("GET", "/api/v1/" + rollout, "").path("ended").asBoolean());
+        browser.sees("stopped on the canary");
+        browser.holds("document.querySelector('.chart canvas') !== null");
+        assertThat(browser.text()).doesNotContain("Stage 2");
+        ManualPicturesIT.take(browser, "canary-test");
     }
 
     /** Each form keeps the settings of the other, and the automatic undo and the protection can be turned off again. */

@@ -3,6 +3,7 @@ package dev.attune.e2e.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.microsoft.playwright.Page;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.process.ProcessLauncher;
@@ -111,7 +112,20 @@ class DemoGuidesIT {
             browser.confirm("Undo only this");
             browser.sees("Undone by bob");
             awaitDiscount("0");
+            openManual(browser);
             assertThat(browser.troubles()).isEmpty();
+        }
+    }
+
+    /** The content security policy must let the page load its style and its pictures. */
+    private static void openManual(Browser browser) {
+        browser.turnTo("");
+        try (Page manual = browser.page().waitForPopup(() -> browser.click("Manual"))) {
+            manual.waitForURL("**/manual/use/console.html");
+            assertThat(manual.evaluate("getComputedStyle(document.body).display"))
+                    .isEqualTo("grid");
+            assertThat(manual.evaluate("[...document.images].every(image => image.naturalWidth > 0)"))
+                    .isEqualTo(true);
         }
     }
 

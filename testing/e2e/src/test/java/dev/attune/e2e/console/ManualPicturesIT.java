@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ManualPicturesIT {
     private static final Path FOLDER = Path.of("target", "pictures");
     private static final Path MANUAL = Path.of("../../docs/pictures");
-    private static final boolean UPDATE = Boolean.getBoolean("manual.update");
+    static final boolean UPDATE = Boolean.getBoolean("manual.update");
 
     private static final String FILE = "envs/prod/apps/orders/files/application.yaml";
     private static final String POLICY = "envs/prod/apps/payments/policies/db-pool";

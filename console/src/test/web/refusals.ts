@@ -1,0 +1,34 @@
+import { equal, match } from "node:assert/strict";
+import { test } from "node:test";
+import { checkAdvance, checkApprovals, checkProposal, checkRevert } from "../../main/web/api/refusals";
+import { currentUser } from "../../main/web/api/rights";
+
+test("only somebody else advances the rollout of an approved request", () => {
+  currentUser.set({ name: "ann" });
+  match(checkAdvance({ author: "ann", approvers: ["bob"] }) ?? "", /somebody else/);
+  match(checkAdvance({ author: "ci", approvers: ["bob"], callerIsCoauthor: true }) ?? "", /somebody else/);
+  equal(checkAdvance({ author: "bob", approvers: ["ann"] }), undefined);
+  equal(checkAdvance({ author: "ann", approvers: [] }), undefined);
+  equal(checkAdvance(undefined), undefined);
+});
+
+test("an approved request is not released once its environment requires more approvals", () => {
+  match(checkApprovals({ approvers: ["bob"] }, 2) ?? "", /more approvals/);
+  equal(checkApprovals({ approvers: ["bob"] }, 1), undefined);
+});
+
+test("nobody approves a policy's proposal twice", () => {
+  currentUser.set({ name: "ann" });
+  const waiting = { decision: 3, from: "10", to: "12", until: "" };
+  match(checkProposal({ waiting: { ...waiting, approvers: ["ann"] } }) ?? "", /already approved/);
+  equal(checkProposal({ waiting: { ...waiting, approvers: ["bob"] } }), undefined);
+});
+
+test("a decision is reverted only while its value is in use or on its way", () => {
+  const decision = { decision: 3, key: "pool", to: "12" };
+  const rollout = { rollout: 1, decision: 3, from: "10", to: "12", trial: false };
+  equal(checkRevert(decision, { key: "pool", value: "14" }), "The value is 14 by now.");
+  equal(checkRevert(decision, { key: "pool", value: "12" }), undefined);
+  equal(checkRevert(decision, { key: "pool", value: "10", rollout }), undefined);
+  equal(checkRevert(decision, undefined), undefined);
+});

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What the work of one test shows beyond the guards, at one moment. It compares the canaries and their application with the past. */
 public final class CanaryRule {
@@ -151,15 +152,32 @@ public final class CanaryRule {
 
     /** Returns the canaries' failures if they are too many for chance, which needs only a few requests. */
     Optional<String> findExcessFailures() {
-        return all.listKinds().stream()
-                .filter(kind -> !kind.isRetried())
-                .flatMap(kind -> findExcessFailures(kind).stream())
+        return Stream.concat(Stream.of(all), readWithArrival().stream())
+                .flatMap(period -> period.listKinds().stream()
+                        .filter(kind -> !kind.isRetried())
+                        .flatMap(kind -> findExcessFailures(period, kind).stream()))
                 .findFirst();
     }
 
-    private Optional<String> findExcessFailures(WorkKind kind) {
-        Work own = all.limitTo(canaries).select(kind).total();
-        Work rest = all.limitTo(others).select(kind).total();
+    /**
+     * Returns the test with the step in which the value arrived. A server closes a connection after a failure, so the canaries may lose all
+     * their callers in that step. Empty if they were failing before it.
+     */
+    private Optional<Period> readWithArrival() {
+        int before = reference.stepsPerReport();
+        List<Period> longer = log.readSince(changedStep - before);
+        if (longer.size() <= steps.size() + before
+                || Period.sum(longer.subList(0, before))
+                                .limitTo(canaries)
+                                .sumKinds()
+                                .errors()
+                        > 0) return Optional.empty();
+        return Optional.of(Period.sum(longer.subList(before, longer.size())));
+    }
+
+    private Optional<String> findExcessFailures(Period period, WorkKind kind) {
+        Work own = period.limitTo(canaries).select(kind).total();
+        Work rest = period.limitTo(others).select(kind).total();
         Work earlier = reference.usual().limitTo(canaries).select(kind).total();
         if (own.errors() < FAILURES_MIN
                 || 2 * earlier.errors() * own.all() > own.errors() * earlier.all()

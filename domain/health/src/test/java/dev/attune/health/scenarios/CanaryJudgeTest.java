@@ -64,6 +64,14 @@ final class CanaryJudgeTest {
 
     @Test
     @Tag("full")
+    void failuresThatDriveCallersAway_areStopped() {
+        List<Ending> endings = run(RouteScenario.CLOSED_CONNECTIONS, RELEASES / 2, any -> new Size(3, 1, 0), false);
+
+        assertThat(endings).filteredOn(Ending::isReleased).hasSizeLessThanOrEqualTo(endings.size() / 20);
+    }
+
+    @Test
+    @Tag("full")
     void valueThatBreaksInstances_neverHasTwoOut() {
         assertThat(run(RouteScenario.BREAKING, RELEASES / 4, CanaryJudgeTest::drawBusy, false))
                 .allMatch(each -> !each.isReleased() && each.mostOut == 1);
@@ -166,6 +174,15 @@ final class CanaryJudgeTest {
 
         assertThat(write.run().result()).isEqualTo(Result.FAILED);
         assertThat(write.countTests()).isEqualTo(2);
+    }
+
+    @Test
+    void failuresThatEndWhenTheValueArrives_areNotItsOwn() {
+        var write = new SimulatedWrite(
+                shop(1, x -> x.when(x.instance == 0 && x.time > -30 && x.time < 0, () -> x.answer(ALL, 500, 1))));
+
+        assertThat(write.run().result()).isIn(Result.PASSED, Result.NOT_JUDGED);
+        assertThat(write.countTests()).isEqualTo(1);
     }
 
     @Test

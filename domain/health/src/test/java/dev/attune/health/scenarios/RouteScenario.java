@@ -135,14 +135,15 @@ record RouteScenario(String name, int instancesMin, Consumer<ShopSecond> effect)
 
     /** Callers with one request a second, each of which moves to a random instance after 100 of them, as with Tomcat and kube-proxy. */
     static final List<RouteScenario> KEPT_CONNECTIONS = Stream.of(4, 8, 16, 32)
-            .map(count -> of(
-                    count + " kept connections",
-                    x -> x.multiplyLoad((double) IntStream.range(0, count)
-                            .filter(each -> {
-                                long period = Math.floorDiv(x.time + (int) x.draw(each, 0, 100), 100);
-                                return (int) x.draw(100 * period + each + 10_000, 0, x.countInstances()) == x.instance;
-                            })
-                            .count())))
+            .map(count -> of(count + " kept connections", x -> keepConnections(x, count, Integer.MAX_VALUE)))
+            .toList();
+
+    /** The same callers, and a release that fails every request. Tomcat then closes the connection, and its caller leaves. */
+    static final List<RouteScenario> CLOSED_CONNECTIONS = Stream.of(4, 8, 16, 32)
+            .map(count -> of(count + " connections that a failure closes", x -> {
+                keepConnections(x, count, x.exposure.own() > 0 ? 0 : Integer.MAX_VALUE);
+                x.when(x.hasRelease, () -> x.answer(ALL, 500, 1));
+            }))
             .toList();
 
     /** Values that take an instance out, whether or not it keeps them. */
@@ -152,6 +153,18 @@ record RouteScenario(String name, int instancesMin, Consumer<ShopSecond> effect)
                     "a hang until a restart",
                     x -> x.when(x.isBroken(x.between(0, 40), x.draw(1, 60, 240)), () -> x.hang(ALL))),
             of("a hang for good", x -> x.when(x.isBroken(x.between(0, 40), 1e6), () -> x.hang(ALL))));
+
+    /** @param ageMax the seconds after which a connection has left the instance early */
+    private static void keepConnections(ShopSecond x, int count, int ageMax) {
+        x.multiplyLoad((double) IntStream.range(0, count)
+                .filter(each -> {
+                    int time = x.time + (int) x.draw(each, 0, 100);
+                    long period = Math.floorDiv(time, 100);
+                    return Math.floorMod(time, 100) <= ageMax
+                            && (int) x.draw(100 * period + each + 10_000, 0, x.countInstances()) == x.instance;
+                })
+                .count());
+    }
 
     private static RouteScenario ofHost(String name, int shortest, int longest, Consumer<ShopSecond> effect) {
         return of(name, x -> {

@@ -75,6 +75,9 @@ class OverloadIT {
             for (int mebibytes : List.of(512, SMALL_HEAP_MIB)) {
 
                 Files.writeString(heap, "-Xmx" + mebibytes + "m");
+                Files.writeString(
+                        heap.resolveSibling("collector"),
+                        mebibytes == SMALL_HEAP_MIB ? "-XX:+UseSerialGC" : "-XX:-UseSerialGC -XX:+UseG1GC");
                 cluster.start();
                 if (acknowledged.isEmpty()) fill(nodes.get(0));
                 for (NodeClient node : nodes) untilServed(() -> node.get(API, "/api/v1/kv/blobs/0"));
@@ -122,7 +125,7 @@ class OverloadIT {
     }
 
     /**
-     * The heap limit is in an argument file, so that it can change between starts. The full run uses the launcher, because its JVM options
+     * The heap limit and the launcher's collector for it are in argument files, so that they can change between starts. The full run uses the launcher, because its JVM options
      * affect the response times.
      */
     private static ServerProcess.JvmSetup jvm(Path heap) {
@@ -143,7 +146,7 @@ class OverloadIT {
         }
         ServerProcess.JvmSetup usual = ServerProcess.JvmSetup.forTests();
         List<String> options = new ArrayList<>(usual.options());
-        options.add("@" + heap);
+        options.addAll(List.of("@" + heap, "@" + heap.resolveSibling("collector")));
         return new ServerProcess.JvmSetup(List.of(), options, usual.classPath(), Map.of());
     }
 

@@ -47,29 +47,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>manual</id>
-            <phase>prepare-package</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <classpathScope>compile</classpathScope>
-              <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-classpath</argument>
-                <classpath/>
-                <argument>${project.basedir}/src/build/java/ManualRenderer.java</argument>
-                <argument>${maven.multiModuleProjectDirectory}</argument>
-                <argument>${project.build.directory}/attune/manual</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -115,6 +92,30 @@
             <configuration>
               <outputDirectory>${project.build.directory}/attune</outputDirectory>
               <resources><resource><directory>src/launcher</directory></resource></resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Stays last: Maven puts the profile's other plugins before this one, and they package what the ones above copy. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>manual</id>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>${project.basedir}/src/build/java/ManualRenderer.java</argument>
+                <argument>${maven.multiModuleProjectDirectory}</argument>
+                <argument>${project.build.directory}/attune/manual</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

@@ -188,7 +188,7 @@ export const en = {
   },
   connectActuator: "Keep Actuator: without its metrics, Attune cannot see that a write breaks requests.",
   connectInstall:
-    "The libraries are not on Maven Central. Unless your Maven repository has them, run this in a checkout of Attune:",
+    "The libraries are not on Maven Central. Unless your Maven repository has them, copy the folder “repository” of Attune’s archive into ~/.m2, or run this in a checkout:",
   connectHelp: "The application needs a token in ATTUNE_TOKEN to read its files and secrets, and to report metrics.",
   diffLayouts: { unified: "Unified", split: "Side by side" },
   noChangedLines: "No changed lines",

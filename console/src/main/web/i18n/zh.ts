@@ -185,7 +185,8 @@ export const zh: Words = {
     ROLLED_BACK: "已回滚",
   },
   connectActuator: "请保留 Actuator：没有它的指标，Attune 无法发现写入导致请求失败。",
-  connectInstall: "这些库未发布到 Maven Central。如果你的 Maven 仓库中没有，请在 Attune 源码目录中运行：",
+  connectInstall:
+    "这些库未发布到 Maven Central。如果你的 Maven 仓库中没有，请把 Attune 压缩包中的 repository 目录复制到 ~/.m2，或在源码目录中运行：",
   connectHelp: "应用需要在 ATTUNE_TOKEN 中提供令牌，用于读取配置和密文并上报指标。",
   diffLayouts: { unified: "合并视图", split: "并排对比" },
   noChangedLines: "没有变化的行",

@@ -62,7 +62,8 @@ final class BackgroundSyncFileStoreTest {
     }
 
     private void write(int bytes) {
-        file.writeFully(null, 0, ByteBuffer.allocate(bytes));
+        store.openMap("values").put(store.getCurrentVersion(), new byte[bytes]);
+        store.commit();
     }
 
     /** The library creates this class by reflection. */
@@ -94,12 +95,12 @@ final class BackgroundSyncFileStoreTest {
         }
 
         @Override
-        public int read(ByteBuffer target, long position) throws IOException {
+        public synchronized int read(ByteBuffer target, long position) throws IOException {
             return channel.read(target, position);
         }
 
         @Override
-        public int write(ByteBuffer source, long position) throws IOException {
+        public synchronized int write(ByteBuffer source, long position) throws IOException {
             return channel.write(source, position);
         }
 

@@ -73,7 +73,8 @@ final class CanaryProgress {
         if (withdrawnStep == progress.step()) return;
         withdrawnStep = progress.step();
         messages.accept(SafeText.line(progress.reason()));
-        messages.accept("no instance has the value now; waiting up to 5 minutes until all are well; a second test may follow");
+        messages.accept(
+                "no instance has the value now; waiting up to 5 minutes until all are well; a second test may follow");
     }
 
     private String listCanaries() {

@@ -344,7 +344,9 @@ public final class Bake {
 
     private Optional<HarmRule.Found> apply(HarmRule rule, TrafficLog log, List<Period> steps) {
         boolean isOverdue = isUndoOverdue(log.step());
-        Optional<HarmRule.Found> remaining = isOverdue ? rule.findOnInstances() : Optional.empty();
+        // An intended effect shows on some instances before the others.
+        HarmRule ofInstances = hasIntendedWrite() ? rule.beyond(WriteExcuse.INTENDED) : rule;
+        Optional<HarmRule.Found> remaining = isOverdue ? ofInstances.findOnInstances() : Optional.empty();
         return remaining
                 .filter(each -> isLimited(each.harm(), steps) && mayOutlastUndo(each, log))
                 .or(() -> rule.find(log.errors())
@@ -376,6 +378,10 @@ public final class Bake {
 
     private boolean isUndoOverdue(long now) {
         return undoStep != NEVER && now > undoStep + HarmRule.LASTING_STEPS;
+    }
+
+    private boolean hasIntendedWrite() {
+        return changes.values().stream().anyMatch(each -> each.excuse().isIntended());
     }
 
     private boolean hasWriteSinceUndo() {
@@ -476,7 +482,7 @@ public final class Bake {
 
     /** Returns whether somebody has declared the harm of the open finding as intended. */
     private boolean isNowIntended(TrafficLog log, List<Period> steps, Deaths deaths, Reaction reaction) {
-        return changes.values().stream().anyMatch(each -> each.excuse().isIntended())
+        return hasIntendedWrite()
                 && findEffect(log, steps, deaths, reaction)
                         .filter(each -> each.excuse().isIntended())
                         .isPresent();

@@ -171,7 +171,7 @@ public final class HarmRule {
         for (String name : reference.usual().instances().names()) {
             Function<Period, Period> own = each -> each.limitTo(List.of(name));
             HarmRule alone = new HarmRule(
-                    reference.limitTo(own::apply), steps.stream().map(own).toList());
+                    reference.limitTo(own::apply), steps.stream().map(own).toList(), excuse, false);
             Found found = alone.findShare(OF_PART, Period.ALL, ROUTE_REQUESTS_MIN)
                     .or(() -> findSilentInstance(name, alone))
                     .orElse(null);

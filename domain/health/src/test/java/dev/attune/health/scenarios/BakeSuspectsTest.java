@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
+import dev.attune.health.bake.WriteExcuse;
+import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -122,6 +124,33 @@ final class BakeSuspectsTest {
         runUntil(200);
 
         assertThat(bake.finding().orElseThrow().harm().instances()).containsExactly("i0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {302, 403, 503})
+    void intendedRepetition_isNoHarmOnTheInstancesThatShowItFirst(int status) {
+        start(x -> x.when(x.time > (x.instance == 0 ? 40 : 20), () -> x.answer("", status, 1)));
+        repeatAsIntended();
+
+        while (shop.seconds() < 320) {
+            runUntil(shop.seconds() + 10);
+            assertThat(bake.finding()).isEmpty();
+        }
+    }
+
+    @Test
+    void canaryThatKeepsFailing_isReportedBesideAnIntendedRepetition() {
+        start(x -> x.when(x.time > 0, () -> x.answer("", x.instance == 0 ? 500 : 302, 1)));
+        repeatAsIntended();
+        runUntil(200);
+
+        assertThat(bake.finding().orElseThrow().harm().symptom()).isEqualTo(Symptom.FAILS);
+    }
+
+    private void repeatAsIntended() {
+        rollBackEarlierWrite();
+        runUntil(20);
+        bake.takeEffect(log, RELEASED, log.step(), Bake.DEFAULT_STEPS, false, WriteExcuse.INTENDED);
     }
 
     private void rollBackEarlierWrite() {

@@ -5,8 +5,8 @@
 #   kubectl create secret generic attune-tls --from-file=tls.crt --from-file=tls.key --from-file=ca.crt
 #
 # Keep a copy of secret-keys: it decrypts the secret values in your backups.
-# The certificate has the DNS names attune-0, attune-1, attune-2, attune, attune.NAMESPACE.svc, attune-nodes.NAMESPACE.svc,
-# localhost and *.attune-nodes. To grow the cluster, add the names of the further pods. cert-manager can issue the certificate.
+# The certificate names attune-0, attune-1, attune-2, attune, attune.NAMESPACE.svc, attune-nodes.NAMESPACE.svc, localhost and *.attune-nodes as DNS names.
+# To grow the cluster, add the names of the further pods. cert-manager can issue the certificate.
 # The pods meet the "restricted" Pod Security Standard. Set `image` to where you have pushed or loaded it.
 ---
 apiVersion: policy/v1

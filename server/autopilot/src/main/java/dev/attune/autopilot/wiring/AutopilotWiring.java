@@ -44,8 +44,10 @@ import dev.attune.services.problems.ProblemSource;
 import dev.attune.services.rollouts.GuardCheck;
 import dev.attune.services.rollouts.MeasuredInstances;
 import dev.attune.services.rollouts.RolloutParts;
+import dev.attune.services.upgrade.MigrationStep;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -176,6 +178,11 @@ final class AutopilotWiring implements Autopilot {
             @Override
             public TuningSteps tuningSteps() {
                 return tuning.steps();
+            }
+
+            @Override
+            public List<MigrationStep> listMigrationSteps() {
+                return List.of();
             }
 
             @Override

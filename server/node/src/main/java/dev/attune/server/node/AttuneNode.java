@@ -74,6 +74,7 @@ import dev.attune.services.rollouts.Voters;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.services.subscribe.SubscriptionService;
+import dev.attune.services.upgrade.MigrationRunner;
 import dev.attune.signals.series.Steps;
 import dev.attune.storage.disk.DiskRoom;
 import dev.attune.storage.log.LogOptions;
@@ -141,6 +142,7 @@ public final class AttuneNode implements AutoCloseable {
     private final CertificateReloader renewal;
     private final FacadeListeners facades;
     private final Autopilot autopilot;
+    private final MigrationRunner migration;
     private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
     private volatile Optional<BackupSchedule> backups = Optional.empty();
     // A joining node serves no clients until it has asked for the encryption keys.
@@ -197,6 +199,7 @@ public final class AttuneNode implements AutoCloseable {
         Mounted mounted = mount(table, streams, secrets);
         new FacadeRoutes(wanted).mount(table);
         autopilot = mounted.autopilot();
+        migration = mounted.migration();
         facades = new FacadeListeners(mounted.services(), requests, core.threads());
         listener = new HttpListener(vertx, table, access.tokens(), streams, requests);
         bootstrap = new ClusterBootstrap(core.keyspace(), data.tokenFile(), options.administratorToken(), clock);
@@ -319,7 +322,7 @@ public final class AttuneNode implements AutoCloseable {
     }
 
     /** The parts that the node still needs after it has mounted their routes. */
-    private record Mounted(Services services, Autopilot autopilot) {}
+    private record Mounted(Services services, Autopilot autopilot, MigrationRunner migration) {}
 
     private Mounted mount(RouteTable table, LiveStreams streams, Secrets secrets) {
         Audit audit = new Audit(clock);
@@ -444,7 +447,10 @@ public final class AttuneNode implements AutoCloseable {
                 subscriptions,
                 instances,
                 host);
-        return new Mounted(shared, autopilot);
+        return new Mounted(
+                shared,
+                autopilot,
+                new MigrationRunner(new KeyspaceClient(core.keyspace()), audit, tuning.listMigrationSteps()));
     }
 
     private Autopilot createAutopilot(AutopilotProvider.Sources sources) {
@@ -501,6 +507,7 @@ public final class AttuneNode implements AutoCloseable {
                                     .thenCompose(received -> bootstrap.storeLevel())
                                     .thenCompose(stored -> new FormatRecorder(core.keyspace()).recordEarlierVersion())
                                     .thenCompose(stored -> bootstrap.announce(options.self(peerPort(), apiPort)))
+                                    .thenRunAsync(migration::run, core.threads().background())
                                     .thenCompose(done -> bootstrap.ensureAdministrator(
                                             core.threads().background()))
                                     .thenApply(done -> first))

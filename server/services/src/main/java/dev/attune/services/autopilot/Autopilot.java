@@ -6,6 +6,8 @@ import dev.attune.services.problems.ProblemSource;
 import dev.attune.services.rollouts.GuardCheck;
 import dev.attune.services.rollouts.MeasuredInstances;
 import dev.attune.services.rollouts.RolloutParts;
+import dev.attune.services.upgrade.MigrationStep;
+import java.util.List;
 import java.util.Map;
 
 /** Metric ingestion, canary analysis and tuning on one node. The thread that starts the node calls these methods. */
@@ -39,6 +41,9 @@ public interface Autopilot {
         Decisions decisions();
 
         TuningSteps tuningSteps();
+
+        /** Returns the steps that migrate the tuning state. */
+        List<MigrationStep> listMigrationSteps();
 
         /** Mounts all routes of the autopilot, and starts its background work. Call this once. */
         void start(RouteTable table, LeaderScheduler leader);

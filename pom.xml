@@ -292,7 +292,6 @@
             <excludedGroups>${attune.test.excludedGroups}</excludedGroups>
             <systemPropertyVariables>
               <attune.full>${attune.full}</attune.full>
-              <attune.testkit.level>newest</attune.testkit.level>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
               <junit.jupiter.extensions.autodetection.include>dev.attune.*</junit.jupiter.extensions.autodetection.include>
             </systemPropertyVariables>
@@ -308,7 +307,6 @@
             <excludes><exclude>${attune.it.excludes}</exclude></excludes>
             <systemPropertyVariables>
               <attune.full>${attune.full}</attune.full>
-              <attune.testkit.level>newest</attune.testkit.level>
             </systemPropertyVariables>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>

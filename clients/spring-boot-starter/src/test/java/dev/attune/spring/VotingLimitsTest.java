@@ -118,22 +118,19 @@ class VotingLimitsTest {
 
     @Test
     void fileThatSpringCannotRead_isRejected_butAStoredOneDoesNotStopTheStart() throws Exception {
-        // From level 3, the server itself refuses such a file.
-        try (TestServer earlier = TestServer.start(2)) {
-            earlier.put(ENVIRONMENT, "tags", "stack.yaml", "bucket: !Ref logs");
-            try (ConfigurableApplicationContext context = app(earlier, "tags", Application.class)) {
-                release(earlier, context, "pool.size: 2");
-                assertThat(context.getBean(Service.class).size).isEqualTo(2);
+        // Spring takes this text for a number, and cannot parse it.
+        server.put(ENVIRONMENT, "tags", "stack.yaml", "bucket: ._");
+        try (ConfigurableApplicationContext context = app(server, "tags", Application.class)) {
+            release(server, context, "pool.size: 2");
+            assertThat(context.getBean(Service.class).size).isEqualTo(2);
 
-                release(earlier, context, "pool.size: 3\nother: !Ref logs");
+            release(server, context, "pool.size: 3\nother: ._");
 
-                assertThat(context.getBean(Config.class)
-                                .rejectedUpdate()
-                                .orElseThrow()
-                                .reason())
-                        .startsWith("Spring Boot cannot read application.yaml release 2: ")
-                        .contains("!Ref", "at line 2");
-            }
+            assertThat(context.getBean(Config.class)
+                            .rejectedUpdate()
+                            .orElseThrow()
+                            .reason())
+                    .startsWith("Spring Boot cannot read application.yaml release 2: ");
         }
     }
 

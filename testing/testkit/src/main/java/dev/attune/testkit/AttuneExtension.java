@@ -1,7 +1,6 @@
 package dev.attune.testkit;
 
 import java.io.IOException;
-import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
@@ -10,7 +9,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * Injects a {@link TestServer} as a test parameter: {@code @ExtendWith(AttuneExtension.class)}. The tests of a class
- * share one server, which starts on first use and stops after the last test. {@link AttuneLevel} sets its level.
+ * share one server, which starts on first use and stops after the last test.
  */
 public final class AttuneExtension implements ParameterResolver {
     private static final ExtensionContext.Namespace HERE = ExtensionContext.Namespace.create(AttuneExtension.class);
@@ -26,7 +25,7 @@ public final class AttuneExtension implements ParameterResolver {
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return TestServer.class.isAssignableFrom(parameter.getParameter().getType());
+        return parameter.getParameter().getType() == TestServer.class;
     }
 
     @Override
@@ -39,31 +38,23 @@ public final class AttuneExtension implements ParameterResolver {
         // Use the context of the class, because that of a test method is closed after the test.
         ExtensionContext holder =
                 context.getTestMethod().isPresent() ? context.getParent().orElse(context) : context;
-        // The level is the key, so that a nested class with another level does not get the outer class's server.
+        checkLevel(holder);
         return holder.getStore(HERE)
-                .getOrComputeIfAbsent(findLevel(holder), AttuneExtension::started, Held.class)
+                .getOrComputeIfAbsent(Held.class, key -> started(), Held.class)
                 .server();
     }
 
-    private static Optional<Integer> findLevel(ExtensionContext context) {
-        return AnnotationSupport.findAnnotation(context.getElement(), AttuneLevel.class)
+    private static void checkLevel(ExtensionContext context) {
+        int level = AnnotationSupport.findAnnotation(context.getElement(), AttuneLevel.class)
                 .map(AttuneLevel::value)
-                .or(() -> context.getParent().flatMap(AttuneExtension::findLevel));
+                .orElse(AttuneLevel.NEWEST);
+        if (level != AttuneLevel.NEWEST && level != 6) throw TestServer.refuseLevel("@AttuneLevel(" + level + ")");
+        context.getParent().ifPresent(AttuneExtension::checkLevel);
     }
 
-    /**
-     * An earlier name, kept for existing applications.
-     *
-     * @deprecated Use {@link #server}.
-     */
-    @Deprecated
-    public TestCentre centre(ExtensionContext context) {
-        return (TestCentre) server(context);
-    }
-
-    private static Held started(Optional<Integer> level) {
+    private static Held started() {
         try {
-            return new Held(level.isPresent() ? TestServer.start(level.get()) : TestServer.start());
+            return new Held(TestServer.start());
         } catch (IOException e) {
             throw new ParameterResolutionException("the server did not start", e);
         } catch (InterruptedException e) {

@@ -6,17 +6,14 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * Sets the compatibility level of a test class's {@link TestServer}. It takes precedence over the system property
- * {@code attune.testkit.level}, and also applies to subclasses and nested classes.
- */
+/** Has no effect, and can be removed from a test class: a {@link TestServer} always behaves like a real cluster. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 public @interface AttuneLevel {
-    /** The newest level that this version of the testkit has. */
+    /** The behavior of every server. */
     int NEWEST = Integer.MAX_VALUE;
 
-    /** The level that {@code attune cluster level} shows in production, or {@link #NEWEST}. */
+    /** Either {@link #NEWEST} or 6. Any other number fails the test. */
     int value();
 }

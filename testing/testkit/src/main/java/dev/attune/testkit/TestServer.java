@@ -23,13 +23,8 @@ import java.util.regex.Pattern;
  * on free loopback ports and stores its data in a temporary directory. Use {@link TestConfig} if a test only needs
  * values.
  */
-@SuppressWarnings("deprecation")
-public abstract sealed class TestServer implements AutoCloseable permits TestCentre {
+public final class TestServer implements AutoCloseable {
     private static final String LEVEL_PROPERTY = "attune.testkit.level";
-    // A higher default would change what existing tests see.
-    private static final String DEFAULT_LEVEL = "1";
-    private static final int FIRST_LEVEL_WITH_VOTES = 2;
-    private static final int FIRST_LEVEL_WITH_LONG_TIMEOUTS = 4;
     private static final Duration APPLY_TIMEOUT = Duration.ofSeconds(60);
     private static final long POLL_MILLIS = 20;
     // The error code is the same for a freeze or an unresponsive instance, which say nothing about the value.
@@ -37,42 +32,35 @@ public abstract sealed class TestServer implements AutoCloseable permits TestCen
 
     private final Path directory;
     private final ServerRuntime.Node node;
-    private final int level;
     private final AttuneClient client;
 
-    TestServer(Path directory, ServerRuntime.Node node, int level) {
+    private TestServer(Path directory, ServerRuntime.Node node) {
         this.directory = directory;
         this.node = node;
-        this.level = level;
-        AttuneClient.Builder builder =
-                AttuneClient.builder().endpoints(endpoint()).token(token()).snapshotDirectory(null);
-        // A busy build machine can exceed the SDK's timeouts.
-        if (level >= FIRST_LEVEL_WITH_LONG_TIMEOUTS)
-            builder.startTimeout(APPLY_TIMEOUT).callTimeout(APPLY_TIMEOUT);
-        this.client = builder.build();
+        // A busy build machine can exceed the SDK's default timeouts.
+        this.client = AttuneClient.builder()
+                .endpoints(endpoint())
+                .token(token())
+                .snapshotDirectory(null)
+                .startTimeout(APPLY_TIMEOUT)
+                .callTimeout(APPLY_TIMEOUT)
+                .build();
     }
 
-    /**
-     * Starts a server and waits until it is ready. The system property {@code attune.testkit.level} sets its compatibility level, as a
-     * number or {@code newest}. The default is level 1, at which a write is published even if an instance rejects it.
-     */
+    /** Starts a server and waits until it is ready. */
     public static TestServer start() throws IOException, InterruptedException {
-        String level = System.getProperty(LEVEL_PROPERTY, DEFAULT_LEVEL).strip();
-        if (level.equals("newest")) return start(AttuneLevel.NEWEST);
-        if (!level.matches("[0-9]{1,9}"))
-            throw new IllegalArgumentException(LEVEL_PROPERTY + ": " + level + " (expected: a number or newest)");
-        return start(Integer.parseInt(level));
+        String level = System.getProperty(LEVEL_PROPERTY, "newest").strip();
+        if (!level.equals("newest") && !level.equals("6"))
+            throw refuseLevel("the system property " + LEVEL_PROPERTY + "=" + level);
+        Path directory = Files.createTempDirectory("attune-test");
+        return new TestServer(directory, ServerClassLoader.RUNTIME.start(directory.resolve("data")));
     }
 
-    /** Starts a server with a compatibility level: the one that {@code attune cluster level} shows, or {@link AttuneLevel#NEWEST}. */
-    public static TestServer start(int level) throws IOException, InterruptedException {
-        ServerRuntime runtime = ServerClassLoader.RUNTIME;
-        int newest = runtime.newestLevel();
-        if (level == AttuneLevel.NEWEST) return start(newest);
-        if (level < 0 || level > newest)
-            throw new IllegalArgumentException("level: " + level + " (expected: 0.." + newest + ")");
-        Path directory = Files.createTempDirectory("attune-test");
-        return new TestCentre(directory, runtime.start(directory.resolve("data"), level), level);
+    /** Returns the failure of a test that asks for a behavior which no server has. */
+    static IllegalArgumentException refuseLevel(String setting) {
+        return new IllegalArgumentException(
+                "Remove " + setting
+                        + ". Attune has no compatibility levels: the test server behaves like every cluster, so its instances vote on writes.");
     }
 
     /** Returns the address for clients, as {@code host:port}. */
@@ -90,7 +78,7 @@ public abstract sealed class TestServer implements AutoCloseable permits TestCen
         return client;
     }
 
-    /** Publishes a file with this content and returns the release number. From level 2, throws if an instance rejects it. */
+    /** Publishes a file with this content and returns the release number. Throws if an instance rejects it. */
     public long put(String environment, String application, String file, String text) {
         Coordinate at = new Coordinate(environment, application, Coordinate.DEFAULT_CLUSTER, file);
         return client.files()
@@ -142,12 +130,10 @@ public abstract sealed class TestServer implements AutoCloseable permits TestCen
 
     /**
      * Asserts that an instance rejects this content or fails to apply it, and returns the reason. Other failures, such as
-     * a syntax error, are thrown as by {@link #put}. Needs {@linkplain AttuneLevel level} 2 or higher.
+     * a syntax error, are thrown as by {@link #put}.
      */
     public String assertRefused(String environment, String application, String file, String text) {
-        if (level < FIRST_LEVEL_WITH_VOTES)
-            throw new IllegalStateException("Instances do not vote at compatibility level " + level
-                    + ". Add @AttuneLevel(AttuneLevel.NEWEST) to the test class, or pass a level to TestServer.start.");
+
         try {
             put(environment, application, file, text);
         } catch (CompletionException e) {

@@ -53,29 +53,26 @@ final class AttuneExtensionTest {
     }
 
     @Test
-    void level_isOneUnlessItIsChosen() throws Exception {
-        Properties original = (Properties) System.getProperties().clone();
-        try {
-            System.clearProperty("attune.testkit.level");
-            assertThatCode(AttuneExtensionTest::publishRejectedValue).doesNotThrowAnyException();
-            System.setProperty("attune.testkit.level", "newest");
-            assertThatCode(AttuneExtensionTest::publishRejectedValue).hasMessageContaining("too large");
-            System.setProperty("attune.testkit.level", "99");
-            assertThatCode(TestServer::start).hasMessageContaining("level: 99 (expected: 0..");
-            System.setProperty("attune.testkit.level", "latest");
-            assertThatCode(TestServer::start).hasMessageContaining("a number or newest");
-        } finally {
-            System.setProperties(original);
+    void rejectedValue_isRefusedWithoutAnyAnnotation(TestServer server) {
+        server.put("test", "cart", "app.yaml", "size: 1\n");
+        try (Config config = server.config("i3", "test", "cart")) {
+            config.guard(change -> Optional.of("too large"));
+
+            assertThat(server.assertRefused("test", "cart", "app.yaml", "size: 2\n"))
+                    .contains("too large");
+            assertThat(config.get("size")).contains("1");
         }
     }
 
-    private static void publishRejectedValue() throws Exception {
-        try (TestServer server = TestServer.start()) {
-            server.put("test", "orders", "app.yaml", "size: 1\n");
-            try (Config config = server.config("i1", "test", "orders")) {
-                config.guard(change -> Optional.of("too large"));
-                server.put("test", "orders", "app.yaml", "size: 2\n");
-            }
+    @Test
+    void lowLevelInTheProperty_failsAndSaysToRemoveIt() {
+        Properties original = (Properties) System.getProperties().clone();
+        try {
+            System.setProperty("attune.testkit.level", "5");
+            assertThatCode(TestServer::start)
+                    .hasMessageStartingWith("Remove the system property attune.testkit.level=5.");
+        } finally {
+            System.setProperties(original);
         }
     }
 
@@ -100,12 +97,6 @@ final class AttuneExtensionTest {
             assertThat(deletion.previous()).extracting(KeyValue::value).isEqualTo(Bytes.utf8("2"));
             assertThat(deletions).isEmpty();
         }
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void earlierName_resolvesToTheSameServer(TestCentre earlier, TestServer current) {
-        assertThat(earlier).isSameAs(current);
     }
 
     @Test

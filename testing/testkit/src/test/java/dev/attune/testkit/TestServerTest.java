@@ -9,7 +9,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Timeout(120)
 @ExtendWith(AttuneExtension.class)
@@ -19,7 +22,20 @@ final class TestServerTest {
 
     @Test
     void putAndAwait_returnsOnlyForAnAppliedValue(TestServer server) {
-        checkPutAndAwait(server);
+
+        assertThatThrownBy(() -> server.putAndAwait("test", "orders", FILE, "size: 1"))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("No connected instance");
+        try (Config config = server.config("orders-1", "test", "orders")) {
+            assertThat(server.putAndAwait("test", "orders", FILE, "size: 2")).isEqualTo(2);
+            assertThat(config.get("size")).contains("2");
+
+            config.guard(change -> Optional.of("too large"));
+
+            assertThatThrownBy(() -> server.putAndAwait("test", "orders", FILE, "size: 3"))
+                    .isInstanceOf(AssertionError.class)
+                    .hasMessageContaining("too large");
+        }
     }
 
     @Test
@@ -40,34 +56,18 @@ final class TestServerTest {
         }
     }
 
-    private static void checkPutAndAwait(TestServer server) {
-        assertThatThrownBy(() -> server.putAndAwait("test", "orders", FILE, "size: 1"))
-                .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("No connected instance");
-        try (Config config = server.config("orders-1", "test", "orders")) {
-            assertThat(server.putAndAwait("test", "orders", FILE, "size: 2")).isEqualTo(2);
-            assertThat(config.get("size")).contains("2");
-
-            config.guard(change -> Optional.of("too large"));
-
-            assertThatThrownBy(() -> server.putAndAwait("test", "orders", FILE, "size: 3"))
-                    .isInstanceOf(AssertionError.class)
-                    .hasMessageContaining("too large");
-        }
-    }
-
     @Nested
     @AttuneLevel(1)
-    final class WithoutVotes {
-        @Test
-        void putAndAwait_returnsOnlyForAnAppliedValue(TestServer server) {
-            checkPutAndAwait(server);
-        }
+    final class WithLowLevel {
+        @RegisterExtension
+        final BeforeEachCallback capture = context -> this.context = context;
+
+        private ExtensionContext context;
 
         @Test
-        void assertRefused_asksForALevel(TestServer server) {
-            assertThatThrownBy(() -> server.assertRefused("test", "cart", FILE, "size: 2"))
-                    .hasMessageContaining("@AttuneLevel");
+        void server_failsAndSaysToRemoveTheAnnotation() {
+            assertThatThrownBy(() -> new AttuneExtension().server(context))
+                    .hasMessageStartingWith("Remove @AttuneLevel(1).");
         }
     }
 }

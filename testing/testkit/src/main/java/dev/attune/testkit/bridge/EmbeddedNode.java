@@ -3,7 +3,6 @@ package dev.attune.testkit.bridge;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.attune.api.instances.OutcomeResponse;
 import dev.attune.config.record.JsonFactories;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.KeyStatus;
@@ -41,12 +40,11 @@ final class EmbeddedNode implements ServerRuntime.Node {
         this.token = token;
     }
 
-    static EmbeddedNode start(Path directory, CompatibilityLevel level) throws IOException, InterruptedException {
+    static EmbeddedNode start(Path directory) throws IOException, InterruptedException {
         // The consensus engine identifies the members in one process by name, so each needs a unique one.
         String name =
                 "test-" + Long.toUnsignedString(ThreadLocalRandom.current().nextLong(), 36);
-        NodeOptions options =
-                NodeOptions.single(new MemberId(name), directory, 0, 0).withFirstLevel(level);
+        NodeOptions options = NodeOptions.single(new MemberId(name), directory, 0, 0);
         AttuneNode node = AttuneNode.start(options, cause -> {});
         try {
             node.ready().get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);

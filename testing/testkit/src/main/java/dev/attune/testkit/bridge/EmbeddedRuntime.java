@@ -2,7 +2,6 @@ package dev.attune.testkit.bridge;
 
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.format.Document;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.Bytes;
 import dev.attune.testkit.internal.ServerRuntime;
 import java.io.IOException;
@@ -12,19 +11,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls the server's code for the testkit, which instantiates this class by its name. */
 public final class EmbeddedRuntime implements ServerRuntime {
-    @Override
-    public int newestLevel() {
-        return CompatibilityLevel.NEWEST.number();
-    }
 
     @Override
-    public ServerRuntime.Node start(Path directory, int level) throws IOException, InterruptedException {
+    public ServerRuntime.Node start(Path directory) throws IOException, InterruptedException {
         // Libraries find their plugins through the context class loader, which the node's threads inherit.
         Thread thread = Thread.currentThread();
         ClassLoader original = thread.getContextClassLoader();
         thread.setContextClassLoader(EmbeddedRuntime.class.getClassLoader());
         try {
-            return EmbeddedNode.start(directory, new CompatibilityLevel(level));
+            return EmbeddedNode.start(directory);
         } finally {
             thread.setContextClassLoader(original);
         }

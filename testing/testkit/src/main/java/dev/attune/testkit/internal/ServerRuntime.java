@@ -14,11 +14,9 @@ import org.jspecify.annotations.Nullable;
  * this package can pass through it. Tests call it on any thread, and its methods block.
  */
 public interface ServerRuntime {
-    /** Returns the newest compatibility level. */
-    int newestLevel();
 
     /** Starts a node and waits until it is ready. */
-    Node start(Path directory, int level) throws IOException, InterruptedException;
+    Node start(Path directory) throws IOException, InterruptedException;
 
     /** Parses a file. Returns null if its format has no keys. */
     @Nullable Map<String, String> readKeys(String file, Bytes text);

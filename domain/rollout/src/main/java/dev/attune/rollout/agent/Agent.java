@@ -58,27 +58,9 @@ public final class Agent {
     private final Map<RolloutId, Map<InstanceRef, Integer>> starts = new TreeMap<>();
     // The times of the latest orderly stops, the oldest first.
     private final Map<Name, Long> recentStops = new LinkedHashMap<>();
-    private boolean upgraded;
-    private boolean countsStarts;
-    private boolean awaitsFleet;
 
     public Agent(ActiveRollouts rollouts) {
         this.rollouts = rollouts;
-    }
-
-    /** Records whether every node can read the states of a restart. Until then, rollouts do not pace restarts. */
-    public void setUpgraded(boolean upgraded) {
-        this.upgraded = upgraded;
-    }
-
-    /** Records whether every node can read the number of an instance's starts. */
-    public void setCountsStarts(boolean countsStarts) {
-        this.countsStarts = countsStarts;
-    }
-
-    /** Records whether the compatibility level has the rules for successors of crashed processes, and for targets that never ran. */
-    public void setAwaitsFleet(boolean awaitsFleet) {
-        this.awaitsFleet = awaitsFleet;
     }
 
     /** Records that a process of an instance could not start. It fails in the rollouts whose release it had. */
@@ -117,7 +99,7 @@ public final class Agent {
                 || local == null
                 || target == null
                 || target.progress().starts() > 0) return;
-        if (!countsStarts || !(target.progress().isNewcomer() || FleetRules.lacksCanary(rollout))) return;
+        if (!(target.progress().isNewcomer() || FleetRules.lacksCanary(rollout))) return;
         if (local.hasStartedInStep(rollout))
             starts.computeIfAbsent(id, none -> new TreeMap<>()).putIfAbsent(instance, 1);
     }
@@ -153,7 +135,7 @@ public final class Agent {
             if (id.environment().equals(environment) && !isTarget(id, instance))
                 unstored.computeIfPresent(instance, (same, stop) -> stop.beforeEnrolment ? stop : null);
         });
-        if (traits.newProcess() && countsStarts)
+        if (traits.newProcess())
             added.startedWithRelease = countStart(environment, instance, known -> Math.max(1, known));
         touch(local);
     }
@@ -180,7 +162,7 @@ public final class Agent {
         return counted;
     }
 
-    /** Records an orderly stop: an instance has closed its last subscription on purpose. Call it only if every node can read dropped targets. */
+    /** Records an orderly stop: an instance has closed its last subscription on purpose. */
     public void departed(String environment, InstanceRef instance, Departure how, long nowMillis) {
         boolean failed = how == Departure.FAILED_START;
         if (byInstance.containsKey(new Name(environment, instance))) return;
@@ -281,8 +263,7 @@ public final class Agent {
             return asked.filter(kind -> kind != Directive.Kind.RESTART)
                     .map(kind -> directive(rollout, kind, RestartScope.NONE));
         return asked.or(() -> RestartDirectives.findRecheck(rollout, to.local.instance, progress))
-                .map(kind -> directive(
-                                rollout, kind, to.traits.limit(RestartDirectives.findScope(record, progress, upgraded)))
+                .map(kind -> directive(rollout, kind, to.traits.limit(RestartDirectives.findScope(record, progress)))
                         .withBaseline(Answer.findBaseline(progress.reason()).orElse("")));
     }
 
@@ -349,8 +330,7 @@ public final class Agent {
                     || target == null
                     || !RestartDirectives.countsFailedStart(rollout.record(), failure.getKey(), target.progress()))
                 return true;
-            if (countsStarts
-                    && RestartDirectives.startedWithoutRelease(rollout.record(), failure.getKey(), target.progress()))
+            if (RestartDirectives.startedWithoutRelease(rollout.record(), failure.getKey(), target.progress()))
                 return true;
             InstanceProgress next = target.progress()
                     .advance(
@@ -368,8 +348,7 @@ public final class Agent {
 
     /** A start can fail just before the coordinator has marked its target as a newcomer. */
     private boolean becomesNewcomer(Rollout rollout, InstanceRef instance, InstanceProgress progress) {
-        return awaitsFleet
-                && rollout.record().kind() != RolloutKind.PUBLISHED_WRITE
+        return rollout.record().kind() != RolloutKind.PUBLISHED_WRITE
                 && FleetRules.isUnproven(rollout.record(), progress)
                 && FleetTally.of(rollout).agreed().containsKey(instance.application());
     }
@@ -435,17 +414,13 @@ public final class Agent {
         if (kind.isEmpty()) return Optional.empty();
         Answer weakest = weakest(id, local, directive(rollout, kind.get(), RestartScope.NONE));
         if (weakest == null || (asked.isEmpty() && !retractsConsent(record, stored, weakest))) return Optional.empty();
-        if (countsStarts
-                && weakest.kind() == Answer.Kind.APPLIED
-                && RestartDirectives.skipsRestart(record, local.instance, stored))
+        if (weakest.kind() == Answer.Kind.APPLIED && RestartDirectives.skipsRestart(record, local.instance, stored))
             weakest = weakest.withUnchecked("it asked for a restart, but did not restart");
         boolean keepsReason = weakest.reason().isEmpty()
                 && !stored.abstains()
                 && stored.cause() == TargetCause.OTHER
                 && Answer.findBaseline(stored.reason()).isEmpty();
         String reason = keepsReason ? stored.reason() : weakest.reason();
-        // An earlier version would take the note for a key that is not in effect.
-        if (!countsStarts && weakest.kind() == Answer.Kind.APPLIED) reason = Answer.withoutUnchecked(reason);
         InstanceState state = AnswerRanking.state(weakest.kind());
         // A restart in a rollback applies the earlier release.
         if (state == InstanceState.APPLIED && record.phase().isUndo()) state = InstanceState.REVERTED;
@@ -461,9 +436,7 @@ public final class Agent {
 
     /** Returns whether a new process confirms the release in place of one that may have died of it. */
     private boolean mayHideCrash(Local local, Rollout rollout, InstanceProgress stored) {
-        return awaitsFleet
-                && local.hasStartedInStep(rollout)
-                && RestartDirectives.needsSurvivor(rollout, local.instance, stored);
+        return local.hasStartedInStep(rollout) && RestartDirectives.needsSurvivor(rollout, local.instance, stored);
     }
 
     /** A client that cannot be asked counts as started. */

@@ -20,17 +20,13 @@ import java.util.Optional;
 final class RestartDirectives {
     private RestartDirectives() {}
 
-    /**
-     * Returns the scope for the directives to one target.
-     *
-     * @param upgraded whether every node can read the states of a restart
-     */
-    static RestartScope findScope(RolloutRecord record, InstanceProgress progress, boolean upgraded) {
+    /** Returns the scope for the directives to one target. */
+    static RestartScope findScope(RolloutRecord record, InstanceProgress progress) {
         RolloutPlan plan = record.plan();
         if (!plan.restarts().isRequested())
-            return upgraded && !(plan.strategy() instanceof Strategy.Immediate)
-                    ? plan.restarts().scope()
-                    : RestartScope.NONE;
+            return plan.strategy() instanceof Strategy.Immediate
+                    ? RestartScope.NONE
+                    : plan.restarts().scope();
         // A rollback restarts only instances that have started with the release, or have joined since it began.
         if (record.phase().isUndo()
                 && !progress.restarted()
@@ -71,7 +67,7 @@ final class RestartDirectives {
                                 && !each.getKey().equals(instance));
     }
 
-    /** Returns whether a process has responded to its turn without stopping. After a later write, an earlier SDK can forget why it had to. */
+    /** Returns whether a process has responded to its turn without stopping. */
     static boolean skipsRestart(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
         return progress.state() == InstanceState.RESTARTING
                 && countsStart(record, instance, progress)

@@ -62,7 +62,6 @@ final class CanaryReplacement {
         RestartPlan restarts = record.plan().restarts();
         if (record.paused()
                 || !restarts.isRequested()
-                || !input.rules().countsStarts()
                 || rollout.targets().keySet().containsAll(input.concerned())
                 || plan.stages().stream().anyMatch(each -> each.judged() || each.minimumMillis() > 0)) return false;
         long deadMillis = Math.min(record.plan().lostAfterMillis(), restarts.timeoutMillis() / 2);
@@ -85,7 +84,7 @@ final class CanaryReplacement {
      * A protected write also prefers a target that has work, and then one that it has not tested.
      */
     Optional<Transition> chooseCanaries(int stage) {
-        if (!coversEveryApplication() || stage >= plan.stages().size()) return Optional.empty();
+        if (stage >= plan.stages().size()) return Optional.empty();
         long next = record.at().bound() + TargetPlacement.PROMOTION_GAP;
         Comparator<Map.Entry<InstanceRef, Target>> preference = Comparator.comparing(
                         (Map.Entry<InstanceRef, Target> each) -> findPlace(each) > next)
@@ -111,10 +110,6 @@ final class CanaryReplacement {
                 .toList());
     }
 
-    private boolean coversEveryApplication() {
-        return input.rules().awaitsFleet() || record.kind() == RolloutKind.PROTECTED_WRITE;
-    }
-
     private long findPlace(Map.Entry<InstanceRef, Target> target) {
         return CohortOrder.of(record, target.getKey(), target.getValue().progress());
     }
@@ -123,7 +118,7 @@ final class CanaryReplacement {
      * Adds the instances that have connected since the rollout began as targets. They are the last to become canaries.
      */
     Optional<Transition> enrolNewcomers() {
-        if (!input.rules().dropsTargets() || input.concerned().isEmpty()) return Optional.empty();
+        if (input.concerned().isEmpty()) return Optional.empty();
         long place = Math.max(0, record.at().bound());
         for (Map.Entry<InstanceRef, Target> each : rollout.targets().entrySet()) {
             long taken = CohortOrder.of(record, each.getKey(), each.getValue().progress());
@@ -170,7 +165,7 @@ final class CanaryReplacement {
         }
         Optional<Transition> promotion = chooseCanaries(stage);
         if (promotion.isPresent()) return dropAbsent().or(() -> promotion);
-        boolean addsApplication = coversEveryApplication() && wanted.countApplications() > present.countApplications();
+        boolean addsApplication = wanted.countApplications() > present.countApplications();
         if (!vacated && !addsApplication && (size - present.members().size()) * TOLERATED_SHARE <= size)
             return Optional.empty();
         String why = size == 0
@@ -228,7 +223,7 @@ final class CanaryReplacement {
                         && each.getValue().progress().state() == InstanceState.APPLIED
                         && !each.getValue().progress().restarted())
                 .toList();
-        if (abstaining.isEmpty() || record.paused() || !input.rules().dropsTargets()) return Optional.empty();
+        if (abstaining.isEmpty() || record.paused()) return Optional.empty();
         int canaries = StageCohort.remaining(rollout).members().size();
         long deferred = rollout.targets().values().stream()
                 .map(Target::progress)
@@ -252,7 +247,6 @@ final class CanaryReplacement {
 
     /** Drops the disconnected targets that do not have the release. Call it before more instances get it, or they would count as lost. */
     Optional<Transition> dropAbsent() {
-        if (!input.rules().dropsTargets()) return Optional.empty();
         List<InstanceChange> changes = new ArrayList<>();
         for (InstanceRef each : input.absentMillis().keySet()) {
             Target target = rollout.targets().get(each);

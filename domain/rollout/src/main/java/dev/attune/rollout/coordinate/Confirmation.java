@@ -98,6 +98,6 @@ final class Confirmation {
                     .withPlacement(TargetPlacement.INITIAL.withPlace(TargetPlacement.LAST));
             changes.add(new InstanceChange(each, offered, known == null ? 0 : known.revision()));
         }
-        return input.rules().dropsTargets() ? Moves.mark(changes) : Optional.empty();
+        return Moves.mark(changes);
     }
 }

@@ -212,7 +212,6 @@ public final class Coordinator {
             Rollout rollout, CoordinatorInput around, InstanceRef instance, InstanceProgress progress, String why) {
         String reason = why + (progress.state().isRefusal() ? "; before: " + progress.reason() : "");
         return FleetRules.excuseSilence(rollout, instance, progress, reason, around.nowMillis())
-                .filter(dropped -> around.rules().dropsTargets())
                 .orElseGet(() -> progress.advance(
                         InstanceState.LOST, reason, rollout.record().step(), around.nowMillis()));
     }
@@ -353,8 +352,7 @@ public final class Coordinator {
         if (!(strategy instanceof Strategy.Checked)) return Moves.advance(rollout, Phase.PRE_COMMIT, now);
         Set<String> silent = FleetRules.listUnvoted(FleetTally.of(rollout), Response.State.SILENT::equals);
         if (silent.isEmpty()) return switchAfterVote(rollout, now);
-        String why = "no instance of " + String.join(", ", silent) + " voted in time";
-        return around.rules().silenceRefuses() ? back(rollout, why, now) : Moves.switchFiles(rollout, why, now);
+        return back(rollout, "no instance of " + String.join(", ", silent) + " voted in time", now);
     }
 
     private static Transition switchAfterVote(Rollout rollout, long now) {

@@ -39,7 +39,6 @@ public record CoordinatorInput(
         Timers timers,
         @Nullable SortedSet<InstanceRef> atSwitch,
         Set<String> replacing,
-        ClusterRules rules,
         Set<InstanceRef> busy,
         Set<InstanceRef> nonVoters) {
     /**
@@ -55,7 +54,7 @@ public record CoordinatorInput(
         }
     }
 
-    /** Creates the input for a new cluster, and a rollout in which restarts and first votes have taken no time. */
+    /** Creates the input for a rollout in which restarts and first votes have taken no time. */
     public CoordinatorInput(
             SortedSet<InstanceRef> concerned,
             Map<InstanceRef, Long> absentMillis,
@@ -75,7 +74,6 @@ public record CoordinatorInput(
                 new Timers(Map.of(), elapsedMillis, elapsedMillis),
                 Collections.emptySortedSet(),
                 Set.of(),
-                ClusterRules.NEWEST,
                 Set.of(),
                 Set.of());
     }
@@ -105,7 +103,6 @@ public record CoordinatorInput(
                 timers,
                 atSwitch == null ? null : subtract(atSwitch, hidden),
                 replacing,
-                rules,
                 busy,
                 nonVoters);
     }

@@ -51,24 +51,14 @@ final class Newcomers {
                                 || plan.strategy() instanceof Strategy.Immediate));
     }
 
-    /** A rollout without stages or restarts is over in a moment, so it needs them only if their refusals count. */
-    private boolean areEnrolled() {
-        boolean takesLong = restarts.isRequested() || record.plan().strategy() instanceof Strategy.Progressive;
-        return areExpected(record) && input.rules().dropsTargets() && (takesLong || countsRefusals());
-    }
-
-    private boolean countsRefusals() {
-        return input.rules().awaitsFleet();
-    }
-
     /** Returns whether the nodes have not listed their instances since the switch. */
     boolean areUnknown() {
-        return areEnrolled() && input.atSwitch() == null;
+        return areExpected(record) && input.atSwitch() == null;
     }
 
     /** Returns the transition that makes targets of the newcomers. */
     Optional<Transition> enrol(boolean restarting) {
-        if (!areEnrolled()) return Optional.empty();
+        if (!areExpected(record)) return Optional.empty();
         SortedSet<InstanceRef> joined = new TreeSet<>();
         if (input.atSwitch() != null) joined.addAll(input.atSwitch());
         // A restart of all instances would restart each later one too.
@@ -94,7 +84,7 @@ final class Newcomers {
 
     /** Once its application runs the release, a target that was never seen running counts as a newcomer. Its image may be broken. */
     private Optional<Transition> demoteUnproven() {
-        if (!demotesUnproven() || !hasUnproven()) return Optional.empty();
+        if (!hasUnproven()) return Optional.empty();
         Set<String> proven = FleetTally.of(rollout).agreed().keySet();
         List<InstanceChange> changes = new ArrayList<>();
         rollout.targets().forEach((instance, target) -> {
@@ -102,10 +92,6 @@ final class Newcomers {
                 changes.add(offer(instance, target));
         });
         return Moves.mark(changes);
-    }
-
-    private boolean demotesUnproven() {
-        return input.rules().awaitsFleet();
     }
 
     private boolean hasUnproven() {
@@ -127,8 +113,7 @@ final class Newcomers {
             if (!progress.isNewcomer()
                     || progress.dropped()
                     || !progress.state().isRefusal()) return;
-            boolean startedWithRelease = progress.starts() > 0;
-            if (startedWithRelease || !countsRefusals())
+            if (progress.starts() > 0)
                 changes.add(new InstanceChange(
                         instance, FleetRules.excuseNewcomer(record, instance, progress), target.revision()));
         });

@@ -21,8 +21,6 @@ import java.util.Optional;
 /**
  * The targets of one rollout that do not vote, at one moment. The coordinator responds for them, so that all other rules treat them like any
  * target. Only their metrics and the departure of a canary count against a release, because a crash of such a client looks like leaving.
- *
- * <p>A leader of an earlier version waits for their responses in vain, and rolls back.
  */
 final class NonVoters {
     private final Rollout rollout;

@@ -80,7 +80,7 @@ final class RestartSequence {
      * process is down cannot report an orderly stop. A slow start looks the same, so the instance first gets half of its timeout.
      */
     Optional<Transition> dropReplaced() {
-        if (record.phase().isUndo() || !input.rules().dropsTargets()) return Optional.empty();
+        if (record.phase().isUndo()) return Optional.empty();
         return restarted.entrySet().stream()
                 .filter(each -> each.getValue().progress().state() == InstanceState.RESTARTING)
                 .map(Map.Entry::getKey)
@@ -142,7 +142,7 @@ final class RestartSequence {
                     && input.absentMillis().getOrDefault(instance, 0L) >= RELOAD_ABSENCE_MILLIS) {
                 String why = "it was disconnected for " + RolloutReasons.formatMillis(RELOAD_ABSENCE_MILLIS)
                         + " during its turn";
-                if (!record.phase().isUndo() && input.rules().dropsTargets() && mayGoOnWithout(instance))
+                if (!record.phase().isUndo() && mayGoOnWithout(instance))
                     return dropProcess(instance.id(), TargetCause.MISSED_TURN.encode() + why);
                 changes.add(change(instance, target, InstanceState.LOST, why));
             } else if (restarting
@@ -170,8 +170,7 @@ final class RestartSequence {
 
     /** Returns whether it is known that a restart has not tried the release. A supervisor tries it without a new process of its own. */
     private boolean isStalled(InstanceProgress progress) {
-        return input.rules().countsStarts()
-                && plan.isRequested()
+        return plan.isRequested()
                 && !record.phase().isUndo()
                 && progress.starts() == 0
                 && !Answer.findBaseline(progress.reason()).equals(Optional.of(Answer.SUPERVISED));

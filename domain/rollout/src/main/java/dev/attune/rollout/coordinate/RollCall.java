@@ -59,9 +59,7 @@ public final class RollCall {
             Function<CoordinatorInput, Optional<Transition>> coordinator) {
         Optional<Transition> next = coordinator.apply(input.without(listUnresponsive(rollout)));
         if (next.isPresent() && next.get() instanceof Transition.Mark) return next;
-        if (next.isEmpty()
-                || !input.rules().dropsTargets()
-                || !reachesMore(rollout.record(), ((Transition.Move) next.get()).next())) {
+        if (next.isEmpty() || !reachesMore(rollout.record(), ((Transition.Move) next.get()).next())) {
             heldStep = 0;
             return next;
         }

@@ -39,7 +39,7 @@ final class StageSequence {
     /** @param gap what the present stage could not test */
     private Transition enterNext(String gap) {
         int next = record.at().stage() + 1;
-        String why = next == 0 ? StartWait.describeRisk(rollout, input.rules()) : gap;
+        String why = gap;
         if (rollout.listRemaining().isEmpty()) {
             if (next >= plan.stages().size()) why = Coordinator.UNCHECKED;
             else if (plan.stages().get(next).judged()) why = "the stage waits for an instance to connect";

@@ -8,7 +8,6 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.Target;
 import dev.attune.rollout.record.TargetCause;
-import dev.attune.rollout.rules.FleetTally;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,7 @@ final class StartWait {
         boolean restartsForRelease =
                 plan.isRequested() && !rollout.record().phase().isUndo();
         boolean timedOut = input.timers().idleMillis() >= plan.timeoutMillis();
-        if (!waitsForStarts(input.rules()) || !restartsForRelease || timedOut) return;
+        if (!restartsForRelease || timedOut) return;
         // A replacement has no name until it connects.
         for (String each : input.replacing()) starting.put(each, new ArrayList<>());
         rollout.targets().forEach((instance, target) -> {
@@ -46,10 +45,6 @@ final class StartWait {
         // A stage enrols these if a restart waits for them.
         if (rollout.record().phase() == Phase.STAGE)
             for (InstanceRef each : input.concerned()) if (!rollout.targets().containsKey(each)) addStarting(each);
-    }
-
-    private static boolean waitsForStarts(ClusterRules rules) {
-        return rules.awaitsFleet();
     }
 
     private void addStarting(InstanceRef instance) {
@@ -82,17 +77,5 @@ final class StartWait {
                 changes.add(new InstanceChange(each, awaited, target.revision()));
             }
         return Moves.mark(changes);
-    }
-
-    /** Returns the warning for a rollout that does not wait because of the compatibility level; empty if it has no cause to. Call it after the vote. */
-    static String describeRisk(Rollout rollout, ClusterRules rules) {
-        if (waitsForStarts(rules) || !rollout.record().plan().restarts().isRequested()) return "";
-        Map<String, Integer> voters = FleetTally.of(rollout).agreed();
-        return rollout.targets().entrySet().stream()
-                .filter(each -> each.getValue().progress().cause() == TargetCause.STARTING
-                        && voters.getOrDefault(each.getKey().application(), 0) == 1)
-                .findFirst()
-                .map(each -> each.getKey() + " is still starting, so a restart may leave no instance that serves")
-                .orElse("");
     }
 }

@@ -8,7 +8,7 @@ public enum RolloutKind {
     RESTART,
     /** An ordinary write that starts with the vote. */
     CHECKED_WRITE,
-    /** A checked write whose files were switched before the rollout was stored. Once it has ended, it is stored as a checked write. */
+    /** A checked write whose files were switched before the rollout was stored. */
     PUBLISHED_WRITE,
     /** An ordinary write that goes through a canary. */
     PROTECTED_WRITE;

@@ -156,7 +156,7 @@ public sealed interface Strategy {
      * @param published whether the instances have voted and the files were switched before the rollout was stored. It then only
      *     collects the reports, restarts instances, and rolls back if one of them fails
      * @param voted the applications that accepted a published write, each of which must confirm it. One that {@link #hasVanished} is
-     *     listed twice, which earlier versions can read
+     *     listed twice
      */
     record Checked(
             long voteMillis, long applyMillis, long undoMillis, boolean direct, boolean published, List<String> voted)

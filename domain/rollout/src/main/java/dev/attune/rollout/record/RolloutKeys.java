@@ -47,7 +47,7 @@ public final class RolloutKeys {
         return SystemKeys.of(folder(environment) + "guards/" + digits(number));
     }
 
-    /** Returns the key for the guards of a protected first stage. Earlier versions ignore it, and run that stage with the rollout's guards. */
+    /** Returns the key for the guards of a protected first stage. */
     public static Bytes firstGuards(String environment, long number) {
         return SystemKeys.of(folder(environment) + "guards/" + digits(number) + "/first");
     }

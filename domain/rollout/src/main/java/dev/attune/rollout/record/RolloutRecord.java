@@ -2,7 +2,6 @@ package dev.attune.rollout.record;
 
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.RolloutPlan;
-import dev.attune.rollout.plan.Strategy;
 
 /**
  * The record of a rollout. It is updated by compare-and-set on its revision, so its history is linear (R1).
@@ -119,14 +118,6 @@ public record RolloutRecord(
 
     public RolloutRecord withTargets(int count) {
         return new RolloutRecord(number, plan, at, paused, reason, count, times);
-    }
-
-    /** Returns an ended record in a form that 1cd661d2 can read, so that it does not prevent a downgrade. */
-    public RolloutRecord toHistory() {
-        if (!phase().isEnd() || !(plan.strategy() instanceof Strategy.Checked checked) || !checked.published())
-            return this;
-        return withPlan(plan.withStrategy(new Strategy.Checked(
-                checked.voteMillis(), checked.applyMillis(), checked.undoMillis(), checked.direct())));
     }
 
     public RolloutRecord withPlan(RolloutPlan changed) {

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Why a target is in its state. Decisions use this type, and never the wording of a reason.
  *
- * <p>Wire-stable: a cause is stored as the start of the reason, because released versions read it there, and accept no further field.
+ * <p>Wire-stable: a cause is stored as the start of the reason.
  */
 public enum TargetCause {
     /** It stopped in an orderly way. */

@@ -12,7 +12,7 @@ public record VerdictRecord(long step, Judgement judgement, double score, String
         UNDECIDED,
         PASSED,
         FAILED,
-        /** Undecided, with harm that may have another cause. Stored only from compatibility level 6 on, like the next one. */
+        /** Undecided, with harm that may have another cause. */
         HELD,
         /** More data cannot decide, so the stage does not wait for its deadline. */
         DOUBTFUL

@@ -63,7 +63,7 @@ public record Response(String application, String instance, State state, String 
         return new Response(application, instance, next, why);
     }
 
-    /** Returns this response after a lost connection. It has no state of its own, which an earlier version could not read. */
+    /** Returns this response after a lost connection. */
     public Response toVanished() {
         return with(State.SILENT, DISCONNECTED);
     }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fallback for clients without receipts: earlier SDKs and HTTP participants. One for each subscription. Not thread-safe.
+ * Infers the results of HTTP participants, which have no receipts. One for each subscription. Not thread-safe.
  *
  * <p>Such a client responds to {@code COMMIT} with the result of its latest update. So a node sends that directive right after the update
  * with its release, and this class keeps the response for the rollout that may take over. After a reconnection, it has to infer the result

@@ -7,7 +7,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,13 +39,6 @@ public record NodeTally(
         List<ForecastGroup> forecasts) {
     public static final NodeTally UNKNOWN =
             new NodeTally(0, Map.of(), List.of(), List.of(), 0, "", Set.of(), Set.of(), Set.of(), List.of());
-
-    public NodeTally {
-        // A node of an earlier version does not send these.
-        forecasts = Objects.requireNonNullElse(forecasts, List.of());
-        unaffected = Objects.requireNonNullElse(unaffected, Set.of());
-        left = Objects.requireNonNullElse(left, Set.of());
-    }
 
     /**
      * Adds up the tallies of several nodes. An instance that has moved counts on its new node.

@@ -8,7 +8,7 @@ package dev.attune.rollout.write;
  * @param silenceRefuses whether the write is refused if an application's first vote does not come
  */
 public record WriteTimeouts(long firstVoteMillis, long otherVotesMillis, boolean silenceRefuses) {
-    /** After this time, the writer is told that the outcome is open. Released clients give up after ten seconds. */
+    /** After this time, the writer is told that the outcome is open. Clients give up after ten seconds. */
     public static final long RESPONSE_MILLIS = 6_000;
 
     /** The timeouts of a dry run. */
@@ -17,14 +17,12 @@ public record WriteTimeouts(long firstVoteMillis, long otherVotesMillis, boolean
     private static final long FIRST_VOTE_MILLIS = 30_000;
 
     /**
-     * Returns the timeouts of a write. An urgent one must get past a hung instance, so it waits only briefly. So does a write that missing
-     * votes cannot refuse.
+     * Returns the timeouts of a write. An urgent one must get past a hung instance, so it waits only briefly.
      *
      * @param voteMillis the vote timeout of the environment
      */
-    public static WriteTimeouts of(long voteMillis, boolean urgent, boolean silenceRefuses) {
+    public static WriteTimeouts of(long voteMillis, boolean urgent) {
         if (urgent) return new WriteTimeouts(voteMillis, voteMillis, false);
-        return new WriteTimeouts(
-                Math.max(voteMillis, silenceRefuses ? FIRST_VOTE_MILLIS : RESPONSE_MILLIS), voteMillis, silenceRefuses);
+        return new WriteTimeouts(Math.max(voteMillis, FIRST_VOTE_MILLIS), voteMillis, true);
     }
 }

@@ -109,15 +109,9 @@ final class AgentTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "true, true, PREPARED, FAILED",
-        "true, true, APPLIED, APPLIED",
-        "true, false, PREPARED, APPLIED",
-        "false, true, PREPARED, APPLIED"
-    })
+    @CsvSource({"true, PREPARED, FAILED", "true, APPLIED, APPLIED", "false, PREPARED, APPLIED"})
     void successorOfACrashedProcess_cannotBeTheFirstToConfirm(
-            boolean level6, boolean newProcess, InstanceState other, InstanceState stored) {
-        agent.setAwaitsFleet(level6);
+            boolean newProcess, InstanceState other, InstanceState stored) {
         begin(InstanceState.PREPARED, Phase.DO_COMMIT);
         target(TWO, other);
         agent.subscribed(1, "prod", ONE, new ClientTraits(RestartScope.ALL, newProcess));
@@ -483,7 +477,6 @@ final class AgentTest {
     @Test
     void failedStart_countsOnlyForAProcessThatStartedWithTheRelease() {
         record = record.withPlan(record.plan().withRestarts(RestartPlan.DEFAULT.withScope(RestartScope.CHANGED)));
-        agent.setCountsStarts(true);
         agent.subscribed(1, "prod", ONE, new ClientTraits(RestartScope.ALL, true));
         begin(InstanceState.PREPARED, Phase.DO_COMMIT);
         agent.startFailed("prod", ONE, "the old database hangs");

@@ -63,15 +63,11 @@ final class MovingFleetTest {
     }
 
     @Test
-    void checked_withoutAnyVote_isRefused_orPublishedWithANoteAtALowerLevel() {
+    void checked_withoutAnyVote_isRefused() {
         Scene refused = checked(2).abstain(0, ACCEPTED).elapsed(30_000);
-        Scene published =
-                checked(2).rules(new ClusterRules(true, false, true, false)).elapsed(30_000);
 
         assertThat(refused.record().phase().isFailure()).isTrue();
         assertThat(refused.record().reason()).isEqualTo("no instance of orders voted in time");
-        assertThat(published.record().phase()).isEqualTo(Phase.COMMITTED);
-        assertThat(published.record().reason()).isEqualTo("no instance of orders voted in time");
     }
 
     @Test

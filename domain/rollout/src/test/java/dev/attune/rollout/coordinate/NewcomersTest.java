@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("R5, R11, R12: a rollout covers every application, and the instances that join or are starting")
 final class NewcomersTest {
-    private static final ClusterRules LEVEL_5 = new ClusterRules(true, true, true, false);
     private static final RestartPlan RESTARTS = new RestartPlan(RestartScope.CHANGED, 1, 5_000);
 
     private static RolloutPlan plan(long stageMillis, boolean guarded) {
@@ -34,25 +33,22 @@ final class NewcomersTest {
                 List.of(Stage.count(1, stageMillis, guarded)), Strategy.Tolerance.NONE, 300, 1_000, 400));
     }
 
-    private static Scene joined(ClusterRules rules) {
-        return new Scene(plan(0, false), 1).rules(rules).connect(1).answer(0, APPLIED);
+    private static Scene joined() {
+        return new Scene(plan(0, false), 1).run().connect(1).answer(0, APPLIED);
     }
 
     @Test
-    void rejection_rollsBack_orIsNamedAtLevel5() {
-        RolloutRecord named = joined(LEVEL_5).answer(1, REJECTED).record();
+    void rejection_rollsBack() {
+        RolloutRecord record = joined().answer(1, REJECTED).record();
 
-        assertThat(joined(ClusterRules.NEWEST).answer(1, REJECTED).record().phase())
-                .isEqualTo(Phase.ROLLING_BACK);
-        assertThat(named.phase()).isEqualTo(Phase.COMMITTED);
-        assertThat(named.reason())
-                .isEqualTo("orders/i1 dropped out: it joined during the rollout and rejected the release: no room");
-        assertThat(RolloutReasons.withoutInstanceText(named.reason())).doesNotContain("no room");
+        assertThat(record.phase()).isEqualTo(Phase.ROLLING_BACK);
+        assertThat(record.reason()).contains("no room");
+        assertThat(RolloutReasons.withoutInstanceText(record.reason())).doesNotContain("no room");
     }
 
     @Test
     void silence_isNamed_andLaterInstancesDoNotProlongTheRollout() {
-        Scene scene = joined(ClusterRules.NEWEST).connect(2).elapsed(299);
+        Scene scene = joined().connect(2).elapsed(299);
         assertThat(scene.record().phase()).isEqualTo(Phase.DO_COMMIT);
 
         assertThat(scene.elapsed(300).record().phase()).isEqualTo(Phase.COMMITTED);
@@ -69,11 +65,9 @@ final class NewcomersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 4999, false", "true, 5000, true", "false, 0, true"})
-    void lastInstanceThatServes_waitsForAStartUntilTheTimeout(boolean level6, long millis, boolean restarts) {
-        Scene scene = new Scene(plan(0, false).withRestarts(RESTARTS), 2)
-                .rules(level6 ? ClusterRules.NEWEST : LEVEL_5)
-                .all(ACCEPTED);
+    @CsvSource({"4999, false", "5000, true"})
+    void lastInstanceThatServes_waitsForAStartUntilTheTimeout(long millis, boolean restarts) {
+        Scene scene = new Scene(plan(0, false).withRestarts(RESTARTS), 2).run().all(ACCEPTED);
         int canary = scene.canaries().get(0);
 
         scene.answer(1 - canary, ACCEPTED, TargetCause.STARTING.encode())
@@ -102,26 +96,16 @@ final class NewcomersTest {
         assertThat(scene.absent(canary, 2_500).connect(2).record().phase()).isEqualTo(phase);
     }
 
-    @Test
-    void restartBesideAStart_warnsAtLevel5() {
-        Scene scene = new Scene(plan(0, false).withRestarts(RESTARTS), 2)
-                .rules(LEVEL_5)
-                .answer(0, ACCEPTED)
-                .answer(1, ACCEPTED, TargetCause.STARTING.encode());
-
-        assertThat(scene.record().reason()).startsWith("orders/i1 is still starting");
-    }
-
-    private static Scene twoApplications(ClusterRules rules) {
+    private static Scene twoApplications() {
         return new Scene(plan(50, true), 20)
                 .with(new InstanceRef("pay", "a"))
                 .with(new InstanceRef("pay", "b"))
-                .rules(rules);
+                .run();
     }
 
     @Test
     void eachApplication_hasOneCanary_alsoAfterAReplacement() {
-        Scene scene = twoApplications(ClusterRules.NEWEST);
+        Scene scene = twoApplications();
         List<InstanceRef> first = scene.pointers.get(0).cohort();
         assertThat(first).map(InstanceRef::application).containsExactly("orders", "pay");
 
@@ -130,6 +114,5 @@ final class NewcomersTest {
                 .doesNotContain(first.get(1))
                 .map(InstanceRef::application)
                 .containsExactly("orders", "pay");
-        assertThat(twoApplications(LEVEL_5).pointers.get(0).cohort()).hasSize(1);
     }
 }

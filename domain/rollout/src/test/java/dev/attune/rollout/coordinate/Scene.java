@@ -37,7 +37,6 @@ final class Scene {
     private long recordRevision = 10;
     private long elapsed;
     private long votedAt;
-    private ClusterRules rules = ClusterRules.NEWEST;
     private boolean waits;
     private Map<InstanceRef, Long> restarting = Map.of();
     private @Nullable VerdictRecord verdict;
@@ -85,7 +84,6 @@ final class Scene {
                 new CoordinatorInput.Timers(restarting, elapsed - votedAt, elapsed),
                 census.findAtSwitch(rollout()),
                 census.listReplacing(rollout()),
-                rules,
                 busy,
                 nonVoters);
     }
@@ -200,11 +198,6 @@ final class Scene {
     Scene with(InstanceRef instance) {
         connected.add(instance);
         return this;
-    }
-
-    Scene rules(ClusterRules given) {
-        rules = given;
-        return run();
     }
 
     /** Starts the vote timeout now, as the first vote of the last application does. */

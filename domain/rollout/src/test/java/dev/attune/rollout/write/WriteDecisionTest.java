@@ -26,7 +26,7 @@ final class WriteDecisionTest {
 
     private final NodeVotes<String> here = new NodeVotes<>();
     private final Set<String> seen = new TreeSet<>();
-    private WriteDecision decision = start(WriteTimeouts.of(VOTE_MILLIS, false, true));
+    private WriteDecision decision = start(WriteTimeouts.of(VOTE_MILLIS, false));
 
     @Test
     void acceptedAndApplied_isReleased() {
@@ -68,14 +68,13 @@ final class WriteDecisionTest {
         assertThat(decide(30_000)).startsWith("REFUSE no instance voted in time; no response from billing/b.");
     }
 
-    @ParameterizedTest
-    @CsvSource({"true, true, 2000", "false, false, 6000"})
-    void silence_ofAnUrgentWriteOrAtAnEarlierLevel_isNamed(boolean urgent, boolean refuses, long millis) {
-        decision = start(WriteTimeouts.of(VOTE_MILLIS, urgent, refuses));
+    @Test
+    void silence_ofAnUrgentWrite_isNamed() {
+        decision = start(WriteTimeouts.of(VOTE_MILLIS, true));
         ask(here, "orders/a", "billing/b");
         say(here, "orders/a", ACCEPTED);
-        assertThat(decide(millis - 1)).isEqualTo(WAITS);
-        assertThat(decide(millis)).isEqualTo("PUBLISH no instance of billing has checked the release");
+        assertThat(decide(VOTE_MILLIS - 1)).isEqualTo(WAITS);
+        assertThat(decide(VOTE_MILLIS)).isEqualTo("PUBLISH no instance of billing has checked the release");
     }
 
     @Test
@@ -233,7 +232,7 @@ final class WriteDecisionTest {
         say(here, "billing/b", ACCEPTED);
         assertThat(decide(0)).isEqualTo("PUBLISH");
 
-        decision = start(WriteTimeouts.of(VOTE_MILLIS, false, true));
+        decision = start(WriteTimeouts.of(VOTE_MILLIS, false));
         decision.tallied(WriteDecision.THIS_NODE, new NodeVotes<String>().toTally(Set.of()));
         assertThat(decision.decide(0).orElseThrow().reason()).isEqualTo("no instance has checked the release");
     }

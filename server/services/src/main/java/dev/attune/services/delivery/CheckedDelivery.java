@@ -21,7 +21,6 @@ import dev.attune.services.concurrent.WaitingWrites;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.instances.ConnectedReaders;
 import dev.attune.services.instances.InstanceDirectory;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -150,13 +149,9 @@ public final class CheckedDelivery implements InstanceDelivery {
             return new PreparedWrite(plan, unchecked, DeliveryStatus.NO_VOTERS);
         }
 
-        boolean upgraded = store.supports(ClusterFeature.WRITE_LOCKS);
-        if (!upgraded && !order.isUrgent())
-            OpenWrites.findWithoutLock(view, listFiles(plan)).ifPresent(record -> turns.awaitRecord(view, record));
         PlannedWrites writes = toWrites(view, order);
         Optional<RolloutPlan> undoable = rollouts.describe(view, order, writes);
-        if (undoable.isEmpty() || (!upgraded && !plan.allowsRollout()))
-            return new PreparedWrite(plan, writes, DeliveryStatus.NONE);
+        if (undoable.isEmpty()) return new PreparedWrite(plan, writes, DeliveryStatus.NONE);
         ProposedWrite proposal = ProposedWrite.of(writes.operations(), view.revision());
         WriteVotes.Ballot ballot = new WriteVotes.Ballot(view, order, scope, undoable.get(), proposal);
         if (canary != null) {
@@ -166,8 +161,7 @@ public final class CheckedDelivery implements InstanceDelivery {
         }
         if (order.protection() == Protection.TURNS_OFF)
             RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + "the write only turns switches off");
-        boolean votesInRollout =
-                order.strategy() == WriteStrategy.ATOMIC || proposal.measure() > PROPOSAL_BYTES_MAX || !upgraded;
+        boolean votesInRollout = order.strategy() == WriteStrategy.ATOMIC || proposal.measure() > PROPOSAL_BYTES_MAX;
         if (votesInRollout && plan.allowsRollout()) {
             view.beforeWaiting();
             votes.warnOfUnannounced(view, scope);
@@ -242,7 +236,6 @@ public final class CheckedDelivery implements InstanceDelivery {
     public DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision) {
         ProposedWrite proposal = ProposedWrite.of(writes, revision);
         if (proposal.measure() > PROPOSAL_BYTES_MAX) return DryRunVote.unchecked(TOO_LARGE);
-        if (!store.supports(ClusterFeature.VOTE_QUERIES)) return DryRunVote.unchecked("not all nodes are upgraded");
         WriteVotes.DryRunResult result = votes.runDry(new InstanceScope(environment, ""), proposal, revision);
         return new DryRunTally(result.votes(), result.forecasts(), listUnchecked(proposal, result.votes())).toVote();
     }
@@ -263,7 +256,7 @@ public final class CheckedDelivery implements InstanceDelivery {
 
     /** Hands the writes of failed nodes over to rollouts. The leader calls this every second. */
     public void adoptAbandonedWrites() {
-        parts.open().adoptAbandoned(store.supports(ClusterFeature.WRITE_LOCKS));
+        parts.open().adoptAbandoned();
     }
 
     public void writeTo(MetricsText out) {

@@ -1,7 +1,6 @@
 package dev.attune.services.delivery;
 
 import dev.attune.config.audit.WriteResult;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
@@ -151,9 +150,7 @@ final class CheckedWrite {
             end(Outcome.HANDED_OVER, "rollout " + rollout);
             RolloutId id = new RolloutId(plan.environment(), rollout);
             // Restarts take long, and the writer should see their progress.
-            if (verdict.tally().has(Response.State.RESTART_NEEDED)
-                    && parts.store.compatibilityLevel().enables(Behavior.EXEC_SETTLES_LONGER))
-                return parts.rollouts.toOpen(id, revision);
+            if (verdict.tally().has(Response.State.RESTART_NEEDED)) return parts.rollouts.toOpen(id, revision);
             return parts.rollouts
                     .awaitOutcome(id, WriteTimeouts.RESPONSE_MILLIS - view.elapsedMillis())
                     .at(revision);

@@ -192,21 +192,8 @@ public final class OpenWrites {
         }
     }
 
-    /** Returns the record of an open write to one of these files by a node without {@code WRITE_LOCKS}. */
-    static Optional<Bytes> findWithoutLock(StoreView view, List<Coordinate> files) {
-        Set<Coordinate> wanted = Set.copyOf(files);
-        return view.range(toRange(files.get(0).environment())).stream()
-                .filter(each -> decode(each).files().stream().anyMatch(move -> wanted.contains(move.file())))
-                .map(KeyValue::key)
-                .findFirst();
-    }
-
-    /**
-     * Hands over the writes whose nodes have not finished them. The leader calls this every second.
-     *
-     * @param upgraded whether all nodes lock their writes. The others assume that nobody takes a write from them for 12 seconds
-     */
-    void adoptAbandoned(boolean upgraded) {
+    /** Hands over the writes whose nodes have not finished them. The leader calls this every second. */
+    void adoptAbandoned() {
         long now = System.nanoTime();
         Map<Bytes, Long> present = new HashMap<>();
         Operation.Range keys =
@@ -215,11 +202,7 @@ public final class OpenWrites {
             present.put(each.key(), seenNanos.getOrDefault(each.key(), now));
         seenNanos = present;
         present.forEach((key, since) -> {
-            if (now - since > TimeUnit.MILLISECONDS.toNanos(upgraded ? ABANDONED_MILLIS : 12_000)) handOver(key);
+            if (now - since > TimeUnit.MILLISECONDS.toNanos(ABANDONED_MILLIS)) handOver(key);
         });
-    }
-
-    private static RolloutPlan decode(KeyValue stored) {
-        return RolloutRecordCodec.decodeRecord(stored.value()).plan();
     }
 }

@@ -3,7 +3,6 @@ package dev.attune.services.delivery;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.InstanceSummary;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.kv.Operation;
@@ -118,9 +117,6 @@ record PolledVotes(
     /** One hung instance may take half of the caller's time. */
     private WriteTimeouts chooseTimeouts(Order order, RolloutPlan plan) {
         long voteMillis = CallerDeadline.limit(2 * plan.lostAfterMillis()) / 2;
-        return WriteTimeouts.of(
-                voteMillis,
-                order.isUrgent(),
-                parts.store().compatibilityLevel().enables(CompatibilityLevel.Behavior.SILENCE_REFUSES));
+        return WriteTimeouts.of(voteMillis, order.isUrgent());
     }
 }

@@ -23,8 +23,7 @@ import java.util.function.LongFunction;
 
 /**
  * The waiting writes of protected environments. Each has a ticket under {@code turn/ENV/ID}, and the revision that created it is its position.
- * A ticket has a lease, which every attempt of its write renews, so it expires when the writer gives up. Earlier versions ignore the tickets,
- * and expire them too. Thread-safe; blocks.
+ * A ticket has a lease, which every attempt of its write renews, so it expires when the writer gives up. Thread-safe; blocks.
  */
 final class WriteQueue {
     // An attempt waits for four seconds, and the next one may first try a node that is down.

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Lets a write wait until the earlier ordinary write of its files has ended. Each wait ends the attempt. Thread-safe; blocks. */
 final class WriteTurns {
-    // With a vote and its reports after it, a response still comes within the ten seconds that released clients allow.
+    // With a vote and its reports after it, a response still comes within the ten seconds that clients allow.
     static final long TURN_MILLIS = 4_000;
     // Most writes are confirmed within milliseconds, and need not be replaced.
     private static final long URGENT_MILLIS = 1_000;
@@ -70,7 +70,7 @@ final class WriteTurns {
     }
 
     /** Waits until the record of an earlier write changes. */
-    void awaitRecord(StoreView view, Bytes record) {
+    private void awaitRecord(StoreView view, Bytes record) {
         endAttempt(view, awaitChange(view, record));
     }
 

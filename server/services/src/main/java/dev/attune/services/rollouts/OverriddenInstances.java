@@ -14,7 +14,6 @@ import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstanceDirectory.Selection;
 import dev.attune.services.instances.InstanceQuery;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
@@ -51,7 +50,7 @@ final class OverriddenInstances {
                     .ifPresent(selected -> listReaders(List.of(file))
                             .filter(each -> selected.test(each.spec().toSpec()))
                             .forEach(each -> overridden.add(toRef(each))));
-        if (overridden.isEmpty() || !store.supports(ClusterFeature.DEPARTURES)) return Set.of();
+        if (overridden.isEmpty()) return Set.of();
         List<InstanceRecord> readers = listReaders(files).toList();
         boolean anyVotes = readers.stream().anyMatch(InstanceRecord::votes);
         return readers.stream().anyMatch(each -> each.votes() == anyVotes && !overridden.contains(toRef(each)))

@@ -3,7 +3,6 @@ package dev.attune.services.rollouts;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.rollout.coordinate.Transition;
@@ -25,7 +24,6 @@ import java.util.Optional;
 
 /** Plans the releases of a queued rollout again when it starts, so that it keeps what the rollouts before it have set. Thread-safe; blocks. */
 final class QueuedStart {
-    private final KeyspaceClient store;
     private final Transactions transactions;
     private final WritePipeline pipeline;
 
@@ -33,15 +31,12 @@ final class QueuedStart {
     record Planned(RolloutRecord next, Transition.Part releases) {}
 
     QueuedStart(KeyspaceClient store, WritePipeline pipeline) {
-        this.store = store;
         this.transactions = new Transactions(store);
         this.pipeline = pipeline;
     }
 
     /** Returns nothing if the stored releases can be used as they are. Fails if the result is invalid, or the edits conflict. */
     Optional<Planned> plan(RolloutRecord queued, RolloutRecord next) {
-        if (!store.compatibilityLevel().enables(CompatibilityLevel.Behavior.RELEASES_STORE_EDIT))
-            return Optional.empty();
         return transactions.run(view -> {
             FileSnapshot.SettingsCache cache = new FileSnapshot.SettingsCache();
             List<FileEdit> edits = new ArrayList<>();

@@ -6,7 +6,6 @@ import dev.attune.rollout.plan.Quorum;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import java.util.List;
@@ -26,8 +25,6 @@ final class RestartDefaults {
             restarts = !(strategy instanceof Strategy.Immediate) && restartsByDefault(store, environment)
                     ? REQUESTED
                     : RestartPlan.DEFAULT;
-        store.requireFeatureIf(restarts.isRequested(), ClusterFeature.RESTARTS);
-        store.requireFeatureIf(restarts.scope() == RestartScope.ALL, ClusterFeature.COUNTED_STARTS);
         boolean chosen = request.choice() == RolloutRequest.Choice.GIVEN
                 || (strategy instanceof Strategy.Atomic atomic
                         && !atomic.quorum().equals(Quorum.ALL));

@@ -5,7 +5,6 @@ import dev.attune.access.Verb;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Operation;
-import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.plan.Deadlines;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RestartPlan;
@@ -15,7 +14,6 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.files.FileService;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
@@ -46,8 +44,6 @@ public final class RestartService {
     public RolloutRecord restart(
             Principal caller, String environment, String application, RestartPlan restarts, String message) {
         caller.require(List.of(Verb.RELEASE), environment, application, "");
-        store.requireFeature(ClusterFeature.RESTARTS);
-        store.requireFeatureIf(restarts.scope() == RestartScope.ALL, ClusterFeature.COUNTED_STARTS);
         List<FileMove> unchanged = files.list(caller, environment, application, ReadLevel.LINEARIZABLE).files().stream()
                 .map(each -> new FileMove(
                         each.file(), each.pointer().stable(), each.pointer().stable()))

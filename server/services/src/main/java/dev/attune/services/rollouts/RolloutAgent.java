@@ -50,8 +50,6 @@ final class RolloutAgent {
     private final ActiveRollouts rollouts;
     private Agent agent;
     private int inFlight;
-    private boolean upgraded;
-    private boolean countsStarts;
 
     /** A subscription of this node. */
     record LocalSubscription(
@@ -85,10 +83,8 @@ final class RolloutAgent {
     /** Resets the agent before the rollouts are reloaded. Retains the subscriptions. */
     void restart() {
         agent = new Agent(rollouts);
+        // No rollout is loaded yet, so the retained subscriptions do not count as starts.
         seats.forEach((id, seat) -> agent.subscribed(id, seat.environment, seat.instance, seat.traits));
-        agent.setUpgraded(upgraded);
-        // Set last, so that the retained subscriptions do not count as starts.
-        agent.setCountsStarts(countsStarts);
     }
 
     void changed(RolloutKeys.Address address) {
@@ -98,27 +94,6 @@ final class RolloutAgent {
     void joined(long id, LocalSubscription seat) {
         seats.put(id, seat);
         agent.subscribed(id, seat.environment, seat.instance, seat.traits);
-    }
-
-    /** See {@link Agent#setUpgraded}. */
-    void setUpgraded(boolean upgraded) {
-        this.upgraded = upgraded;
-        agent.setUpgraded(upgraded);
-    }
-
-    /** See {@link Agent#setCountsStarts}. */
-    void setCountsStarts(boolean countsStarts) {
-        this.countsStarts = countsStarts;
-        agent.setCountsStarts(countsStarts);
-    }
-
-    /** See {@link Agent#setAwaitsFleet}. Call it again after {@link #restart}. */
-    void setAwaitsFleet(boolean awaitsFleet) {
-        agent.setAwaitsFleet(awaitsFleet);
-    }
-
-    boolean countsStarts() {
-        return countsStarts;
     }
 
     void startFailed(LocalSubscription seat, String cause) {

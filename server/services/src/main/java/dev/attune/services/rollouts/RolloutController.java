@@ -7,7 +7,6 @@ import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import dev.attune.rollout.coordinate.ClusterRules;
 import dev.attune.rollout.coordinate.Coordinator;
 import dev.attune.rollout.coordinate.CoordinatorInput;
 import dev.attune.rollout.coordinate.FilePointerState;
@@ -62,8 +61,6 @@ final class RolloutController {
     private final Set<String> polling = new HashSet<>();
     private int enrolling;
     private int seeking;
-    // Until the node has found out, nothing is stored that an earlier version would misread.
-    private ClusterRules rules = new ClusterRules(false, false, false, false);
 
     /**
      * The services that the node provides.
@@ -135,10 +132,6 @@ final class RolloutController {
                     move.pointers(),
                     move.exact());
         }
-    }
-
-    void setRules(ClusterRules rules) {
-        this.rules = rules;
     }
 
     /** Discards the in-memory state, when this node becomes the leader or reloads the rollouts. */
@@ -293,7 +286,6 @@ final class RolloutController {
                 timers,
                 state.census.findAtSwitch(rollout),
                 state.census.listReplacing(rollout),
-                rules,
                 state.working,
                 state.census.listNonVoters());
     }

@@ -1,18 +1,13 @@
 package dev.attune.services.rollouts;
 
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
-import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.memory.Reservation;
-import dev.attune.model.AttuneException;
-import dev.attune.model.ErrorCode;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.rollout.Answer;
 import dev.attune.rollout.agent.ClientTraits;
-import dev.attune.rollout.coordinate.ClusterRules;
 import dev.attune.rollout.coordinate.RunningClock;
 import dev.attune.rollout.record.ActiveRollouts;
 import dev.attune.rollout.record.InstanceRef;
@@ -22,7 +17,6 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.rollout.rules.Departure;
 import dev.attune.services.concurrent.OrderedExecutor;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.WatchInbox;
@@ -40,7 +34,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,7 +77,6 @@ public final class RolloutNode implements Voters {
     // Whether the coordinator's input has changed. An instance's response counts only once it is stored.
     private boolean toMove;
     private boolean wasLeading;
-    private boolean servesRestartable;
     private int ticks;
 
     private @Nullable WatchInbox inbox;
@@ -156,71 +148,12 @@ public final class RolloutNode implements Voters {
         return (spec, subscription) -> seat(spec, subscription, traits);
     }
 
-    /** Until all nodes are upgraded, the instance counts as lost like any other that disconnects. */
-    private void noteDeparture(RolloutAgent.LocalSubscription local, Departure how) {
-        if (rollouts.isEmpty()) {
-            // Only the rollout of a published write uses this stop, and nodes that run those can read dropped targets.
-            agent.departed(local, how);
-            return;
-        }
-        var unused = keyspace.requireFeature(ClusterFeature.DEPARTURES)
-                .thenRunAsync(
-                        () -> {
-                            agent.departed(local, how);
-                            settleSoon();
-                        },
-                        lane);
-    }
-
-    private void checkUpgraded() {
-        checkFeature(ClusterFeature.RESTARTS, agent::setUpgraded);
-    }
-
-    private boolean awaitsFleet() {
-        return keyspace.compatibilityLevel().enables(Behavior.ROLLOUTS_AWAIT_FLEET);
-    }
-
-    /** A follower updates its rules only if that needs no query of the other nodes. */
-    private boolean needsCurrentRules() {
-        return awaitsFleet() || leading.getAsBoolean();
-    }
-
-    private void checkRules() {
-        // This level implies every feature, and the first stage must not begin without its rules.
-        if (awaitsFleet()) {
-            controller.setRules(ClusterRules.NEWEST);
-            return;
-        }
-        checkFeature(
-                ClusterFeature.DEPARTURES,
-                available -> controller.setRules(new ClusterRules(
-                        available,
-                        keyspace.compatibilityLevel().enables(Behavior.SILENCE_REFUSES),
-                        agent.countsStarts(),
-                        awaitsFleet())));
-    }
-
-    /** Finds out whether all nodes have a feature, and passes the result on in the lane. */
-    private void checkFeature(ClusterFeature feature, Consumer<Boolean> result) {
-        var unused = keyspace.requireFeature(feature).whenComplete((done, failure) -> {
-            // Any other failure, such as an election, says nothing about the versions.
-            boolean refused = failure != null
-                    && Problems.unwrap(failure) instanceof AttuneException known
-                    && known.code() == ErrorCode.FAILED_PRECONDITION;
-            if (failure == null || refused) lane.execute(() -> result.accept(!refused));
-        });
-    }
-
     private Seat seat(InstanceSpec spec, SubscriptionService.Subscription subscription, ClientTraits traits) {
         long id = subscriptionIds.incrementAndGet();
         InstanceRef instance = new InstanceRef(spec.application(), spec.id());
         RolloutAgent.LocalSubscription local =
                 new RolloutAgent.LocalSubscription(spec.environment(), instance, subscription, traits);
         lane.execute(() -> {
-            if (spec.canRestart() && !servesRestartable) {
-                servesRestartable = true;
-                checkUpgraded();
-            }
             agent.joined(id, local);
             if (!rollouts.isEmpty()) settleSoon();
         });
@@ -275,7 +208,7 @@ public final class RolloutNode implements Voters {
             public void left() {
                 lane.execute(() -> {
                     if (agent.left(id) && !orderly) agent.killed(local);
-                    if (orderly) noteDeparture(local, failedToStart ? Departure.FAILED_START : departure);
+                    if (orderly) agent.departed(local, failedToStart ? Departure.FAILED_START : departure);
                     if (!rollouts.isEmpty()) settleSoon();
                 });
             }
@@ -303,10 +236,7 @@ public final class RolloutNode implements Voters {
         if (watch == null || rollouts.isEmpty()) return;
         if (targetsChanged) countMemory();
         if (!checkLeadership()) return;
-        if (ticks++ % OBSERVE_TICKS == 0) {
-            checkRules();
-            controller.observe();
-        }
+        if (ticks++ % OBSERVE_TICKS == 0) controller.observe();
         moveSoon();
     }
 
@@ -329,17 +259,9 @@ public final class RolloutNode implements Voters {
         settling = true;
         lane.execute(() -> {
             settling = false;
-            boolean activeChanged = recordsChanged && !rollouts.isEmpty();
-            if (activeChanged) agent.setAwaitsFleet(awaitsFleet());
             agent.settle();
             metrics.running(rollouts.all().size());
             if (recordsChanged) countMemory();
-            if (recordsChanged
-                    && rollouts.all().values().stream()
-                            .anyMatch(each -> each.record().plan().restarts().isRequested()))
-                checkFeature(ClusterFeature.COUNTED_STARTS, agent::setCountsStarts);
-            if (activeChanged && needsCurrentRules()) checkRules();
-            if (recordsChanged && servesRestartable) checkUpgraded();
             recordsChanged = false;
             if (!toMove) return;
             toMove = false;

@@ -10,7 +10,6 @@ import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.TxnAttachments;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.WriteStrategy;
@@ -43,7 +42,6 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentFeatures;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.files.FileSnapshot;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
@@ -57,7 +55,6 @@ import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PlannedWrites;
-import dev.attune.services.pipeline.QueuedEdits;
 import dev.attune.services.pipeline.ReleaseGate;
 import dev.attune.services.pipeline.WriteChecks;
 import dev.attune.services.pipeline.WritePipeline;
@@ -141,7 +138,6 @@ public final class RolloutOperations {
             Batch batch =
                     new Batch(load.items(), metadata, load.change().isEmpty() ? Clearance.ROLLOUT : Clearance.FULL);
             ReleaseGate.AdmittedPlan plan = admit(view, batch, request);
-            reads.requireFeatureIf(request.strategy() instanceof Strategy.Checked, ClusterFeature.CHECKED_DELIVERY);
             boolean given = request.choice() == RolloutRequest.Choice.GIVEN;
             Optional<PolicyRollout> policy = given ? Optional.empty() : plan.findPolicy();
             RolloutRequest chosen = RestartDefaults.apply(
@@ -153,8 +149,6 @@ public final class RolloutOperations {
             }
             checkGuards(environment, load, chosen.guards(), checked);
             Set<Long> awaited = request.taken() == RolloutRequest.Taken.REFUSE ? Set.of() : plan.findRunningRollouts();
-            if (request.taken() == RolloutRequest.Taken.QUEUE)
-                QueuedEdits.warnOfReplaced(plan, reads.compatibilityLevel());
             pipeline.checks().runBeforeStart(plan);
             RolloutRequest.Load audited = given ? auditOverride(environment, request, plan, load, who) : load;
             return new Started(commit(view, environment, plan, chosen, audited, metadata, !awaited.isEmpty()), awaited);
@@ -437,23 +431,17 @@ public final class RolloutOperations {
         return Futures.await(dependencies.enrolment.silent(record));
     }
 
-    /**
-     * Fails with {@code PERMISSION_DENIED} if the caller wrote the approved change of a rollout, whose stages are part of the approval.
-     * Returns a warning if only the compatibility level allows that.
-     */
-    Optional<String> checkAdvance(RolloutRecord record, String who) {
-        if (record.plan().change().isEmpty()) return Optional.empty();
+    /** Fails with {@code PERMISSION_DENIED} if the caller wrote the approved change of a rollout, whose stages are part of the approval. */
+    void checkAdvance(RolloutRecord record, String who) {
+        if (record.plan().change().isEmpty()) return;
         boolean own = reads.one(Change.key(record.environment(), record.plan().change()), ReadLevel.LINEARIZABLE)
                 .map(stored -> Change.decode(stored.value()))
                 .filter(change -> !change.approvers().isEmpty() && change.isWrittenBy(who))
                 .isPresent();
-        if (!own) return Optional.empty();
-        if (reads.compatibilityLevel().enables(Behavior.AUTHORS_NEED_OTHERS))
+        if (own)
             throw new AttuneException(
                     ErrorCode.PERMISSION_DENIED,
                     "The author may not skip an approved stage (expected: somebody else).");
-        return Optional.of(
-                "You skipped an approved stage of your own change. From compatibility level 3, that is refused.");
     }
 
     /** Pauses, resumes, advances or aborts a rollout, and returns its new state. */

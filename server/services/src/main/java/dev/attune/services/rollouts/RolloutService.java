@@ -5,7 +5,6 @@ import dev.attune.access.Verb;
 import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.instance.FleetView;
-import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -164,8 +163,7 @@ public final class RolloutService {
 
     /** See {@link RolloutOperations#checkAdvance}. */
     void checkCommand(Principal caller, RolloutRecord record, RolloutControl.Kind kind) {
-        if (kind == RolloutControl.Kind.PROMOTE)
-            rollouts.checkAdvance(record, caller.name()).ifPresent(RequestWarnings::addNote);
+        if (kind == RolloutControl.Kind.PROMOTE) rollouts.checkAdvance(record, caller.name());
     }
 
     private Rollout requireAllowed(Principal caller, Verb verb, String environment, long number) {

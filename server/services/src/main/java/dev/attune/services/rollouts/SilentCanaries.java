@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Selects the non-voting instances that get the release in a stage: clients of compatibility APIs, event streams and
- * older SDKs. The stage's size is computed over the whole fleet, and they fill the slots that voting instances leave.
+ * Selects the non-voting instances that get the release in a stage: clients of compatibility APIs and event
+ * streams. The stage's size is computed over the whole fleet, and they fill the slots that voting instances leave.
  * If any stage has guards, {@link Enrolment} makes targets of those that can be judged instead, and the others get the
  * release at the end.
  */

@@ -220,7 +220,7 @@ final class TransitionWriter {
                             view -> StoppedWrite.planRecords(
                                     view, List.of(next), cause, listHarmed(rollout, next, cause))));
         all.add(new Transition.Part(List.of(), records));
-        Operation.Txn txn = move.with(next.toHistory()).txn(rollout, all);
+        Operation.Txn txn = move.with(next).txn(rollout, all);
         KeyspaceClient.Done done = reads.runWithoutListLimit(txn);
         if (done.succeeded()) reportMove(rollout.record(), next);
         return done;

@@ -48,7 +48,7 @@ final class WriteEnding {
     }
 
     /**
-     * Plans a rollout for a published write. That of an earlier version has no lock, so its releases may have been replaced.
+     * Plans a rollout for a published write. One that an earlier version stored has no lock, so its releases may have been replaced.
      *
      * @param failure why the write is rolled back at once; empty if the rollout takes it over
      */
@@ -70,7 +70,7 @@ final class WriteEnding {
         RolloutRecord record = failure.map(reason -> started.movedTo(Phase.ROLLED_BACK, reason, audit.millis()))
                 .orElse(started);
         List<Transition.Part> parts = new ArrayList<>();
-        parts.add(new Transition.Part(List.of(counter.unchanged()), counter.store(record.toHistory())));
+        parts.add(new Transition.Part(List.of(counter.unchanged()), counter.store(record)));
         current.forEach((move, pointer) -> parts.add(StoredPointers.planMove(
                 view,
                 move.file(),
@@ -181,7 +181,7 @@ final class WriteEnding {
         parts.add(new Transition.Part(
                 List.of(Compare.modRevisionIs(key, stored.modRevision())),
                 List.of(
-                        Operation.Put.of(key, RolloutRecordCodec.encode(ended.toHistory())),
+                        Operation.Put.of(key, RolloutRecordCodec.encode(ended)),
                         WriteResults.of(ended, WriteResults.NO_REPORTS).store(stored.createRevision()))));
 
         changes.ended(ended).ifPresent(parts::add);

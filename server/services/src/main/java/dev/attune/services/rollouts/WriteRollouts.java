@@ -6,7 +6,6 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.StoredRelease;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.CanaryRule;
@@ -39,7 +38,6 @@ import dev.attune.services.concurrent.WaitingWrites;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstanceQuery;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.DeliveryStatus;
@@ -57,7 +55,7 @@ import java.util.stream.Collectors;
 
 /**
  * The rollouts that deliver ordinary writes. One takes over a checked write whose outcome stays open. One also holds the vote of a write that
- * is atomic or large, or made while not all nodes are upgraded, and one takes the write of a protected environment through a canary. The leader runs it like any other rollout. Thread-safe; blocks.
+ * is atomic or large, and one takes the write of a protected environment through a canary. The leader runs it like any other rollout. Thread-safe; blocks.
  */
 public final class WriteRollouts {
     // A node that is slower than this may have voters, which the rollout then finds.
@@ -110,9 +108,7 @@ public final class WriteRollouts {
     }
 
     private RolloutPlan toPlan(InstanceDelivery.Order order, List<FileMove> moves, boolean checked) {
-        boolean restarts = checked
-                && order.plan().files().get(0).environment().restart()
-                && store.compatibilityLevel().enables(Behavior.WRITES_RESTART);
+        boolean restarts = checked && order.plan().files().get(0).environment().restart();
         long voteMillis = TimeUnit.SECONDS.toMillis(
                 order.plan().files().get(0).environment().delivery().voteSeconds());
         Deadlines usual = Deadlines.DEFAULT;
@@ -140,7 +136,6 @@ public final class WriteRollouts {
         ReleaseGate.AdmittedPlan plan = order.plan();
         if (!hasVoters(view, scope, plan.files())) return new PreparedWrite(plan, direct, DeliveryStatus.NO_VOTERS);
         boolean checked = order.strategy() == WriteStrategy.CHECKED;
-        store.requireFeatureIf(checked, ClusterFeature.CHECKED_DELIVERY);
         RolloutCounter counter = RolloutCounter.read(view, scope.environment());
         PlannedWrites writes = withEndings(view, order, plan.toWrites(counter.next()));
         RolloutRecord record = createRecord(counter, order, toPlan(order, writes.listMoves(), checked));

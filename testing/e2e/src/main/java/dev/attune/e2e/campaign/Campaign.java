@@ -207,8 +207,7 @@ public final class Campaign implements Callable<Integer> {
                 ? List.of("--metric-step-ms", Integer.toString(WriteLoad.METRIC_STEP_MILLIS))
                 : List.of();
         Site site = Site.build(
-                running().resolve("site"),
-                new Site.Setup(!loopback, preload, workload == Workload.KEYS, writes.distribution, nodeOptions));
+                running().resolve("site"), new Site.Setup(!loopback, preload, workload == Workload.KEYS, nodeOptions));
         RunLength extent = new RunLength(engines.size(), operations, TimeUnit.MINUTES.toNanos(minutes));
         long first = seed == null ? System.currentTimeMillis() / 1_000 : seed;
         IntFunction<Round.Name> names = i -> new Round.Name(engines.get(i % engines.size()), first + i);

@@ -2,11 +2,8 @@ package dev.attune.e2e.campaign;
 
 import dev.attune.e2e.campaign.fault.ProcessFaultKind;
 import dev.attune.e2e.campaign.site.Site;
-import dev.attune.e2e.campaign.writes.SdkVersion;
-import dev.attune.e2e.campaign.writes.WriteLoad;
 import dev.attune.simulator.outcome.WriteWorkload;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +26,7 @@ final class WriteCampaign {
             names = "--protected",
             paramLabel = "N",
             description =
-                    "For writes: how many of the environments are protected. Default: a quarter; none for deployments or with --distribution")
+                    "For writes: how many of the environments are protected. Default: a quarter; none for deployments")
     @Nullable Integer protectedCount;
 
     @Option(
@@ -37,25 +34,6 @@ final class WriteCampaign {
             paramLabel = "KIND",
             description = "For writes: ${COMPLETION-CANDIDATES}. Default: chosen by the round's seed")
     @Nullable ClusterKind cluster;
-
-    @Option(
-            names = "--distribution",
-            paramLabel = "DIR",
-            description = "For writes: tests the server and SDK of this unpacked distribution.")
-    @Nullable Path distribution;
-
-    @Option(
-            names = "--earlier",
-            paramLabel = "DIR",
-            description = "For writes: some instances use the SDK of this unpacked distribution.")
-    @Nullable Path earlier;
-
-    @Option(
-            names = "--earlier-percent",
-            paramLabel = "N",
-            defaultValue = "33",
-            description = "With --earlier: the share of those instances. Default: ${DEFAULT-VALUE}")
-    int earlierPercent;
 
     /** The size of a cluster, and whether its nodes have faults. */
     enum ClusterKind {
@@ -76,11 +54,7 @@ final class WriteCampaign {
     /** Returns whether there was no violation. */
     boolean run(
             Site site, Campaign options, IntFunction<Round.Name> names, RunLength length, Set<ProcessFaultKind> faults)
-            throws IOException, InterruptedException, ClassNotFoundException {
-        var sdks = new WriteLoad.Sdks(
-                distribution == null ? SdkVersion.ofThisBuild() : SdkVersion.of(distribution),
-                earlier == null ? null : SdkVersion.of(earlier),
-                earlierPercent);
+            throws IOException, InterruptedException {
         boolean deploys = options.workload == Campaign.Workload.DEPLOYMENTS;
         WriteSummary summary = new WriteSummary();
         for (int i = 0; length.hasMore(i); i++) {
@@ -98,7 +72,6 @@ final class WriteCampaign {
                     deploys ? WriteWorkload.DEPLOYMENTS : WriteWorkload.FAULTS,
                     kind.nodes,
                     new WriteRound.Environments(environments, countProtected(options.workload)),
-                    sdks,
                     possible,
                     nanos,
                     length.operations(options.roundOperations));
@@ -115,11 +88,11 @@ final class WriteCampaign {
         return summary.isClean();
     }
 
-    /** Another distribution may lack the setting. Among short jobs, a stage rolls back good writes, because its canaries keep ending. */
+    /** Among short jobs, a stage rolls back good writes, because its canaries keep ending. */
     int countProtected(Campaign.Workload workload) {
         if (workload == Campaign.Workload.KEYS) return 0;
         if (protectedCount != null) return protectedCount;
-        return distribution == null && workload == Campaign.Workload.WRITES ? (environments + 3) / 4 : 0;
+        return workload == Campaign.Workload.WRITES ? (environments + 3) / 4 : 0;
     }
 
     /** The cycle has an odd length, so that each kind occurs on both engines. */

@@ -42,7 +42,6 @@ final class WriteRound {
             WriteWorkload workload,
             int nodes,
             Environments environments,
-            WriteLoad.Sdks sdks,
             List<ProcessFaultKind> faults,
             long nanos,
             long writes) {}
@@ -66,7 +65,7 @@ final class WriteRound {
         try (SiteCluster cluster = new SiteCluster(site, name.engine(), directory, plan.nodes())) {
             cluster.start();
             try (WriteLoad load = new WriteLoad(site, cluster, plan.workload())) {
-                load.start(plan.environments().count(), plan.environments().protectedCount(), plan.sdks(), name.seed());
+                load.start(plan.environments().count(), plan.environments().protectedCount(), name.seed());
                 say("histories count milliseconds from " + load.startTime());
                 row.addFaults(injectFaults(cluster, load));
                 writes = load.countWrites();

@@ -2,13 +2,11 @@ package dev.attune.e2e.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.e2e.cluster.EarlierVersions;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.junit.RunScope;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.ProcessResult;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -62,15 +60,12 @@ class CampaignIT {
 
     @Test
     @Needs("cc")
-    @DisplayName("R13: writes keep their true outcomes while nodes fail, also with the last released SDK")
+    @DisplayName("R13: writes keep their true outcomes while nodes fail")
     void writesUnderFaults_haveTrueOutcomes() throws Exception {
-        List<Path> released = EarlierVersions.listLibraries();
         ProcessResult ended = runWrites(
                 "--cluster three --round 15 --environments 6 --faults KILL_LEADER,PAUSE,CUT,STALLED_DISK --keep target/campaign-faults",
                 "--engine",
-                RunScope.choose("raft", "both"),
-                "--earlier",
-                released.get(released.size() - 1).resolve("..").toString());
+                RunScope.choose("raft", "both"));
         assertThat(ended.code()).as(ended.text()).isZero();
         for (String engine : RunScope.listEngines()) assertThat(ended.text()).contains("| " + engine + ", 3 nodes |");
         assertThat(ended.text()).doesNotContain("Faults: none");

@@ -65,9 +65,7 @@ final class DeploymentInvariants {
         if (phase.isUndo()) return;
         if (!originals.contains(instance)) fleet.reach().mark(RolloutMarker.NEWCOMER_RESTARTED);
         long known = fleet.time().now() - NOTICE;
-        if (!fleet.options().awaitsFleet()
-                || lastRedundant > known
-                || !listServing().equals(Set.of(instance))) return;
+        if (lastRedundant > known || !listServing().equals(Set.of(instance))) return;
         if (deployer.isReplacingSince(known))
             throw new BrokenInvariant(
                     Invariant.SOMEBODY_SERVES, instance + " restarts while an evicted pod is replaced");
@@ -113,15 +111,12 @@ final class DeploymentInvariants {
         for (Instance each : pods) {
             if (originals.contains(each.ref()) || !reason.startsWith(each.ref() + " ")) continue;
             if (each.image() == PodImage.SECOND) fleet.reach().mark(RolloutMarker.NEWCOMER_REJECTED);
-            if (each.image() == PodImage.BROKEN
-                    && proven
-                    && fleet.options().awaitsFleet()
-                    && !canaries.contains(each.ref()))
+            if (each.image() == PodImage.BROKEN && proven && !canaries.contains(each.ref()))
                 throw new BrokenInvariant(Invariant.STOPS_ARE_HARMLESS, "a broken image fails a release: " + reason);
         }
     }
 
-    /** A pod that can run the release must run it. Only one that rejects it may merely be named, and only below level 6 if it served before. */
+    /** A pod that can run the release must run it. Only one that rejects it may merely be named, unless it served at the switch. */
     private void checkSuccess(Rollout rollout, Instance pod) {
         RolloutRecord record = rollout.record();
         if (pod.image() == PodImage.BROKEN) fleet.reach().mark(RolloutMarker.COMMITTED_BESIDE_BROKEN_IMAGE);
@@ -133,7 +128,7 @@ final class DeploymentInvariants {
         Target target = rollout.targets().get(pod.ref());
         boolean named =
                 target != null && target.progress().dropped() && record.reason().contains("dropped out");
-        boolean counts = fleet.options().awaitsFleet() && servingAtSwitch.contains(pod.ref());
+        boolean counts = servingAtSwitch.contains(pod.ref());
         if (named && !counts && pod.image().rejects(fleet.judge().board().state(pod.ref()))) return;
         throw new BrokenInvariant(
                 Invariant.NOBODY_LEFT_BEHIND,

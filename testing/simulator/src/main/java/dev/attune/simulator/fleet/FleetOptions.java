@@ -36,15 +36,13 @@ record FleetOptions(
         INCIDENT,
         /** Pods come and go for as long as a rollout runs; see {@link Deployer}. */
         DEPLOYMENT,
-        /** The same at compatibility level 5. */
-        DEPLOYMENT_AT_LEVEL_5,
         /** No process can start with the first release, and each has a new id. */
         CRASH_LOOP,
         /** One process stands still; see {@link FreezeScenario}. */
         FREEZE;
 
         boolean hasPods() {
-            return this == DEPLOYMENT || this == DEPLOYMENT_AT_LEVEL_5 || this == CRASH_LOOP;
+            return this == DEPLOYMENT || this == CRASH_LOOP;
         }
     }
 
@@ -104,9 +102,5 @@ record FleetOptions(
 
     boolean incident() {
         return climate == Climate.INCIDENT;
-    }
-
-    boolean awaitsFleet() {
-        return climate != Climate.DEPLOYMENT_AT_LEVEL_5;
     }
 }

@@ -73,8 +73,7 @@ public final class FleetSimulation {
     }
 
     private static FleetOptions.Climate chooseClimate(long seed) {
-        if (seed % 20 == 9) return FleetOptions.Climate.DEPLOYMENT;
-        if (seed % 40 == 19) return FleetOptions.Climate.DEPLOYMENT_AT_LEVEL_5;
+        if (seed % 20 == 9 || seed % 40 == 19) return FleetOptions.Climate.DEPLOYMENT;
         if (seed % 40 == 39) return FleetOptions.Climate.CRASH_LOOP;
         if (seed % 20 == 4) return FleetOptions.Climate.INCIDENT;
         return seed % 5 == 2 ? FleetOptions.Climate.HARMLESS : FleetOptions.Climate.HOSTILE;

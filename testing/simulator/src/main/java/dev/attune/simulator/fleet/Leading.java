@@ -3,7 +3,6 @@ package dev.attune.simulator.fleet;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
-import dev.attune.rollout.coordinate.ClusterRules;
 import dev.attune.rollout.coordinate.CoordinatorInput;
 import dev.attune.rollout.coordinate.FleetCensus;
 import dev.attune.rollout.coordinate.PointerMove;
@@ -164,7 +163,6 @@ final class Leading {
                 timers,
                 known.census.findAtSwitch(rollout),
                 known.census.listReplacing(rollout),
-                new ClusterRules(true, true, true, fleet.options().awaitsFleet()),
                 Set.of(),
                 Set.of());
     }

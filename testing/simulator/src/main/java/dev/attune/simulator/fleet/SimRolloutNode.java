@@ -126,8 +126,6 @@ final class SimRolloutNode {
         life = begun;
         rollouts = new ActiveRollouts();
         agent = new Agent(rollouts);
-        agent.setCountsStarts(true);
-        agent.setAwaitsFleet(fleet.options().awaitsFleet());
         board = new Board();
         CommandResult read = fleet.centre().read(number, Operation.Range.of(EVERYTHING));
         revision = read.revision();

@@ -11,7 +11,6 @@ public enum Excuse {
     URGENT_WRITE("an urgent write replaced an undecided one"),
     HELD_BACK_VALUE("the repair of a rejected value let an earlier bad value through"),
     RESTART_IN_ROLLOUT("a rollout judged a process that started during it, but not as the only proof after a death"),
-    EARLIER_SDK("an SDK without receipts responded about another update"),
     LOST_RESPONSE("the writer got no response that could be checked"),
     REPEATED_VALUE("two writes had the same value, so only content and blame were checked"),
     MERGED_WITH_ROLLOUT("a release during a rollout had the other value of the rollout's key");

@@ -56,7 +56,6 @@ final class FailureRules {
     /** Returns why an instance may have got the value in one update with a bad one. */
     private Optional<Excuse> excuseSharedUpdate(RecordedWrite write, String instance) {
         if (!evidence.find(write, Kind.IN_BAD_UPDATE).contains(instance)) return Optional.empty();
-        if (conditions.earlierSdks().contains(instance)) return Optional.of(Excuse.EARLIER_SDK);
         return evidence.hasFailedOnHeldValue(instance, write) ? Optional.of(Excuse.HELD_BACK_VALUE) : Optional.empty();
     }
 

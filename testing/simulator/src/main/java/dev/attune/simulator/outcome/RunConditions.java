@@ -1,21 +1,17 @@
 package dev.attune.simulator.outcome;
 
 import java.util.List;
-import java.util.Set;
 
 /**
  * The circumstances of a history that its writers and instances do not record.
  *
  * @param nodeFaults the periods in which a node or its network had a fault, or was recovering from one
  * @param crashMillis the times at which a simulated node crashed. That excuses only the loss of what the node had in memory
- * @param earlierSdks the instances that use a released SDK
  */
-public record RunConditions(
-        WriteWorkload workload, List<FaultPeriod> nodeFaults, List<Long> crashMillis, Set<String> earlierSdks) {
+public record RunConditions(WriteWorkload workload, List<FaultPeriod> nodeFaults, List<Long> crashMillis) {
     public RunConditions {
         nodeFaults = List.copyOf(nodeFaults);
         crashMillis = List.copyOf(crashMillis);
-        earlierSdks = Set.copyOf(earlierSdks);
     }
 
     /** A period on the clock of the history. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -31,36 +32,23 @@ final class SuccessRules {
 
     void check(RecordedWrite write) {
         Set<String> applied = evidence.find(write, Kind.APPLIED);
-        Set<String> counted = evidence.find(write, Kind.LOADED);
-        counted.removeIf(each -> !mayConfirmByStart(each, write));
-        counted.addAll(applied);
+        Set<String> counted = new TreeSet<>(applied);
+        if (write.mode().isRollout()) counted.addAll(evidence.find(write, Kind.LOADED));
         if (write.response().applied() > counted.size()) {
             writes.report(Violation.Kind.FALSE_COUNT, write, "only " + counted + " had applied it");
             return;
         }
-        if (write.response().applied() > applied.size())
-            writes.counts().count(write.mode().isRollout() ? Excuse.RESTART_IN_ROLLOUT : Excuse.EARLIER_SDK);
+        if (write.response().applied() > applied.size()) writes.counts().count(Excuse.RESTART_IN_ROLLOUT);
         for (String application : writes.file().readers()) {
             List<String> instances = evidence.listInstances(application);
             if (!Collections.disjoint(instances, counted)) {
-                if (write.mode().isRollout()
-                        && Collections.disjoint(instances, applied)
-                        && Collections.disjoint(instances, conditions.earlierSdks())) checkDeaths(write, instances);
+                if (Collections.disjoint(instances, applied)) checkDeaths(write, instances);
                 continue;
             }
             if (write.response().unchecked().contains(application)) checkDeaths(write, instances);
             else checkUnconfirmed(write, instances);
         }
         checkObjections(write);
-    }
-
-    /** Without receipts, a start can look like a switch. For a fatal value, only a reconnection excuses that. */
-    private boolean mayConfirmByStart(String instance, RecordedWrite write) {
-        if (write.mode().isRollout()) return true;
-        return conditions.earlierSdks().contains(instance)
-                && (!RecordingApplication.isFatal(write.values())
-                        || evidence.wasCutOff(instance, write)
-                        || conditions.hasNodeFault(write));
     }
 
     /** Neither a warning nor the start of a successor is enough for an application whose voter has died of the value. */
@@ -106,7 +94,6 @@ final class SuccessRules {
         if (!evidence.wasPresent(instance, write) || evidence.objectedOnlyAfterStart(instance, write))
             return Optional.of(Excuse.STARTED_OR_STOPPED);
         if (admitted && hasVotedLate(instance, write)) return Optional.of(Excuse.LATE_VOTE);
-        if (admitted && conditions.earlierSdks().contains(instance)) return Optional.of(Excuse.EARLIER_SDK);
         return conditions.hasNodeFault(write) && (admitted || admitsGap(write, instance))
                 ? Optional.of(Excuse.NODE_FAULT)
                 : Optional.empty();

@@ -45,7 +45,7 @@ final class SimPoll {
         this.node = node;
         number = SimFile.FIRST_WRITE + world.nextNumber();
         proposal = new SimVoteRound.Proposal(release, world.log.revision());
-        decision = new WriteDecision(WriteTimeouts.of(VOTE_MILLIS, false, true), seenApplications, world.now());
+        decision = new WriteDecision(WriteTimeouts.of(VOTE_MILLIS, false), seenApplications, world.now());
     }
 
     long number() {

@@ -49,7 +49,6 @@ final class VotingNode {
         this.inherited = inherited;
         replication = world.openChannel();
         startMillis = world.now();
-        agent.setUpgraded(true);
         applied = world.log.snapshot();
         apply(applied);
     }

@@ -139,7 +139,7 @@ public final class WriteSimulation implements SeedRun.Course {
                         world.processes.values().stream()
                                 .map(VoterProcess::describe)
                                 .toList(),
-                        new RunConditions(workload, List.of(), world.crashMillis, Set.of())),
+                        new RunConditions(workload, List.of(), world.crashMillis)),
                 outcomes);
         if (!violations.isEmpty())
             throw new BrokenInvariant(

@@ -5,7 +5,6 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.rollout.Answer;
 import dev.attune.rollout.agent.Agent;
 import dev.attune.rollout.agent.InstanceWrite;
-import dev.attune.rollout.coordinate.ClusterRules;
 import dev.attune.rollout.coordinate.Coordinator;
 import dev.attune.rollout.coordinate.CoordinatorInput;
 import dev.attune.rollout.coordinate.FilePointerState;
@@ -150,29 +149,7 @@ enum FleetMutant {
     /** A rollout that waited in the queue rolls back to the release that was current when it was created. */
     ROLLS_BACK_TOO_FAR(RollsBackTooFar::new, Invariant.SUCCESS_IS_FINAL),
     /** A checked rollout takes the silence of all instances for consent. */
-    SILENCE_IS_CONSENT(
-            () -> new FleetParts() {
-                @Override
-                public Optional<Transition> step(Rollout rollout, CoordinatorInput around) {
-                    return Coordinator.step(
-                            rollout,
-                            new CoordinatorInput(
-                                    around.concerned(),
-                                    around.absentMillis(),
-                                    around.elapsedMillis(),
-                                    around.nowMillis(),
-                                    around.files(),
-                                    around.waits(),
-                                    around.verdict(),
-                                    around.timers(),
-                                    around.atSwitch(),
-                                    around.replacing(),
-                                    new ClusterRules(true, false, true, true),
-                                    around.busy(),
-                                    around.nonVoters()));
-                }
-            },
-            Invariant.INVALID_IS_REFUSED),
+    SILENCE_IS_CONSENT(TakesSilenceForConsent::new, Invariant.INVALID_IS_REFUSED),
     /** An orderly stop counts as a crash. */
     STOP_IS_CRASH(
             () -> new FleetParts() {
@@ -276,6 +253,27 @@ enum FleetMutant {
                     pointers.add(PointerMove.ofAll(
                             move.pointers().get(i).from(), files.get(i).before(), record.number()));
                 return new Transition.Move(move.next(), pointers, move.exact());
+            });
+        }
+    }
+
+    private static final class TakesSilenceForConsent implements FleetParts {
+        @Override
+        public Optional<Transition> step(Rollout rollout, CoordinatorInput around) {
+            RolloutRecord record = rollout.record();
+            return Coordinator.step(rollout, around).map(each -> {
+                if (record.phase() != Phase.CAN_COMMIT
+                        || !(each instanceof Transition.Move move)
+                        || !move.next().reason().endsWith(" voted in time")) return each;
+                List<PointerMove> switched = new ArrayList<>();
+                for (FileMove file : record.plan().files())
+                    switched.add(PointerMove.ofAll(
+                            new FilePointerState(file.file(), file.before(), record.number()),
+                            file.after(),
+                            record.number()));
+                RolloutRecord next = record.withTargets(move.next().targets())
+                        .movedTo(Phase.DO_COMMIT, move.next().reason(), around.nowMillis());
+                return new Transition.Move(next, switched, true);
             });
         }
     }

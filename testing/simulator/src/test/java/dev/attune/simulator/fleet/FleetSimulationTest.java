@@ -62,7 +62,7 @@ final class FleetSimulationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"DEPLOYMENT", "DEPLOYMENT_AT_LEVEL_5", "CRASH_LOOP"})
+    @EnumSource(names = {"DEPLOYMENT", "CRASH_LOOP"})
     void podsThatComeAndGo_allGetTheRelease(FleetOptions.Climate climate) throws InterruptedException {
         SeedSummary summary = new SeedSummary();
 

@@ -30,7 +30,6 @@ final class OutcomeCheckerTest {
     private Map<String, String> current = OLD;
     private final List<RunConditions.FaultPeriod> nodeFaults = new ArrayList<>();
     private final List<Long> crashMillis = new ArrayList<>();
-    private Set<String> earlierSdks = Set.of();
     private WriteWorkload workload = WriteWorkload.FAULTS;
     private OutcomeCounts counts = new OutcomeCounts();
     private boolean locked;
@@ -124,8 +123,6 @@ final class OutcomeCheckerTest {
         did(ONE, Kind.LOADED);
         events.add(new InstanceEvent(160, ONE, Kind.RECONNECTING, ""));
         expect(Violation.Kind.FALSE_COUNT);
-        earlierSdks = Set.of(ONE);
-        expectExcuse(Excuse.EARLIER_SDK);
     }
 
     @Test
@@ -221,8 +218,6 @@ final class OutcomeCheckerTest {
         expect(Violation.Kind.WRONG_BLAME);
         did(ONE, Kind.IN_BAD_UPDATE);
         expect(Violation.Kind.WRONG_BLAME);
-        earlierSdks = Set.of(ONE);
-        expectExcuse(Excuse.EARLIER_SDK);
     }
 
     @Test
@@ -426,11 +421,7 @@ final class OutcomeCheckerTest {
         counts = new OutcomeCounts();
         return OutcomeChecker.check(
                 new WriteHistory(
-                        writes,
-                        events,
-                        List.of(file),
-                        instances,
-                        new RunConditions(workload, nodeFaults, crashMillis, earlierSdks)),
+                        writes, events, List.of(file), instances, new RunConditions(workload, nodeFaults, crashMillis)),
                 counts);
     }
 

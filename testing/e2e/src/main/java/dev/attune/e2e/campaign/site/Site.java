@@ -37,11 +37,9 @@ public final class Site {
      * @param enclosed whether this process has its own namespaces for hosts and disks; otherwise all nodes share the loopback address and the disk
      * @param preload whether clocks can be moved and disks stalled, which needs a C compiler
      * @param tls whether clients use TLS
-     * @param distribution the unpacked distribution whose server runs; null for this build
      * @param options further options of every node
      */
-    public record Setup(
-            boolean enclosed, boolean preload, boolean tls, @Nullable Path distribution, List<String> options) {}
+    public record Setup(boolean enclosed, boolean preload, boolean tls, List<String> options) {}
 
     private Site(
             List<Host> hosts,
@@ -84,8 +82,7 @@ public final class Site {
         Path tokenFile = Files.writeString(directory.resolve("admin-token"), token + "\n");
         Files.setPosixFilePermissions(tokenFile, PosixFilePermissions.fromString("rw-------"));
         FaultLibrary faults = setup.preload() ? new FaultLibrary(directory) : null;
-        Path other = setup.distribution();
-        ClassArchive classes = other == null ? ClassArchive.ofServer() : ClassArchive.ofServer(other.resolve("lib"));
+        ClassArchive classes = ClassArchive.ofServer();
         return new Site(hosts, setup, certificate, tokenFile, classes, faults);
     }
 

@@ -12,20 +12,16 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 
 /** One environment with its writers and instances. Environments are independent, so their waits overlap. */
 final class EnvironmentLoad {
     private static final int WRITERS = 3;
-    private static final String EARLIER = "-earlier";
     private static final long CONVERGENCE_MILLIS = 30_000;
 
     private final WorkloadContext context;
@@ -49,7 +45,7 @@ final class EnvironmentLoad {
     }
 
     /** Creates the files and starts the instances. In protected environments and half of the others, they have faults of their own. */
-    void prepare(WriteLoad.Sdks sdks) throws IOException, InterruptedException, TimeoutException {
+    void prepare() throws IOException, InterruptedException, TimeoutException {
         for (WorkloadFile file : WorkloadFile.values()) {
             createWriter().create(file);
             if (file == WorkloadFile.SHARED)
@@ -61,10 +57,8 @@ final class EnvironmentLoad {
             // A canary stage needs two instances.
             int count = log.isProtected() ? 2 + random.nextInt(2) : 1 + random.nextInt(3);
             for (int number = count; number > 0; number--) {
-                Optional<SdkVersion> earlier = sdks.drawEarlier(random);
-                String name = application + "/" + application + "-" + number + (earlier.isPresent() ? EARLIER : "");
-                var instance = new SupervisedInstance(
-                        context, log, name, earlier.orElse(sdks.current()), new Random(random.nextLong()), faulty);
+                String name = application + "/" + application + "-" + number;
+                var instance = new SupervisedInstance(context, log, name, new Random(random.nextLong()), faulty);
                 instances.add(instance);
                 supervisors.add(threads.submit(() -> {
                     instance.run();
@@ -84,9 +78,8 @@ final class EnvironmentLoad {
         return "/api/v1/envs/" + log.environment() + rest;
     }
 
-    /** Gives one application another key in the shared file, if the server lets a rule follow its file. */
+    /** Gives one application another key in the shared file. */
     private void addCanaryRule() throws IOException, InterruptedException, TimeoutException {
-        if (context.call("GET", "/api/v1/cluster/level", "").path("level").asInt() < 4) return;
         WorkloadFile file = WorkloadFile.SHARED;
         String path = file.toPath(log.environment());
         String current = context.call("GET", path, "")
@@ -138,16 +131,8 @@ final class EnvironmentLoad {
         while (true) {
             var states = reader.readInstances(instances);
             List<InstanceEvent> events = log.events();
-            Set<String> earlier = events.stream()
-                    .map(InstanceEvent::instance)
-                    .filter(each -> each.contains(EARLIER))
-                    .collect(Collectors.toSet());
             WriteHistory history = new WriteHistory(
-                    log.writes(),
-                    events,
-                    files,
-                    states,
-                    new RunConditions(context.workload(), nodeFaults, List.of(), earlier));
+                    log.writes(), events, files, states, new RunConditions(context.workload(), nodeFaults, List.of()));
             if (OutcomeChecker.hasConverged(history) || context.nowMillis() > deadline) return history;
             TimeUnit.MILLISECONDS.sleep(300);
         }

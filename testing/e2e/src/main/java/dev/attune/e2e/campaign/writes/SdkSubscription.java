@@ -14,13 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
-/** One client with one subscription. {@link SdkVersion} loads it beside any released SDK, so its signatures have only types of the JDK. */
-public final class SdkSubscription
-        implements Predicate<BiConsumer<Map<String, String>, Boolean>>, BooleanSupplier, AutoCloseable {
+/** One client with one subscription. */
+final class SdkSubscription implements AutoCloseable {
     private static final int REQUESTS_PER_REPORT = 100;
 
     private final boolean servesRequests;
@@ -40,7 +37,7 @@ public final class SdkSubscription
      * @param validate returns the reason to reject the changed values, or an empty text
      * @param apply returns why the changed values failed, or an empty text
      */
-    public SdkSubscription(
+    SdkSubscription(
             List<String> endpoints,
             String token,
             String address,
@@ -84,8 +81,7 @@ public final class SdkSubscription
      *
      * @param load gets the first values, and whether the SDK had switched to them before the application could register
      */
-    @Override
-    public boolean test(BiConsumer<Map<String, String>, Boolean> load) {
+    boolean subscribe(BiConsumer<Map<String, String>, Boolean> load) {
         Config config = client.config(instance);
         Config.Registration starting = config.hold();
         config.participate(participant);
@@ -118,9 +114,7 @@ public final class SdkSubscription
         return values;
     }
 
-    /** Returns whether the client is connected. */
-    @Override
-    public boolean getAsBoolean() {
+    boolean isConnected() {
         return client.isConnected();
     }
 

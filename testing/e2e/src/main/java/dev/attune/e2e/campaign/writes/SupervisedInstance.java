@@ -23,7 +23,6 @@ final class SupervisedInstance {
     private final WorkloadContext context;
     private final EnvironmentLog log;
     private final String firstName;
-    private final SdkVersion sdk;
     private final Random random;
     private final boolean faulty;
     // Null between two processes.
@@ -35,13 +34,11 @@ final class SupervisedInstance {
      * @param name {@code APPLICATION/ID}
      * @param faulty false if only a value or a deployment can end it
      */
-    SupervisedInstance(
-            WorkloadContext context, EnvironmentLog log, String name, SdkVersion sdk, Random random, boolean faulty) {
+    SupervisedInstance(WorkloadContext context, EnvironmentLog log, String name, Random random, boolean faulty) {
         this.context = context;
         this.log = log;
         this.firstName = name;
         this.name = name;
-        this.sdk = sdk;
         this.random = random;
         this.faulty = faulty;
     }
@@ -76,8 +73,7 @@ final class SupervisedInstance {
         InstanceSockets sockets = context.openSockets();
         var application = new RecordingApplication(name, name.contains("-1"), context::nowMillis, log::add);
         InstanceProcess process = new InstanceProcess(sockets, application, () -> !context.isHealing());
-        SdkVersion.Client client = sdk.connect(
-
+        SdkSubscription client = new SdkSubscription(
                 // Orderly stops need no relay, which could delay a goodbye.
                 context.workload() == WriteWorkload.DEPLOYMENTS ? context.listEndpoints() : sockets.endpoints(),
                 context.token(),
@@ -86,7 +82,7 @@ final class SupervisedInstance {
                 process::validate,
                 process::apply);
         try {
-            if (!client.subscribe().test((values, switched) -> process.load(values, switched, startMillis))) {
+            if (!client.subscribe((values, switched) -> process.load(values, switched, startMillis))) {
                 process.crash();
                 return;
             }
@@ -98,11 +94,11 @@ final class SupervisedInstance {
             current = process;
             started = true;
             if (context.workload() == WriteWorkload.DEPLOYMENTS) awaitStop(process);
-            else supervise(process, sockets, client.connected());
+            else supervise(process, sockets, client::isConnected);
         } finally {
             current = null;
             sockets.onReconnecting(() -> {});
-            client.connection().close();
+            client.close();
             long deadline = context.nowMillis() + DRAIN_MILLIS;
             while (!sockets.isDrained() && context.nowMillis() < deadline && !process.awaitEnd(10)) {
                 // Until the goodbye has been relayed.

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -24,7 +23,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.jspecify.annotations.Nullable;
 
 /** The writers and instances of all environments on one cluster. */
 public final class WriteLoad implements StoreAccess, AutoCloseable {
@@ -43,17 +41,6 @@ public final class WriteLoad implements StoreAccess, AutoCloseable {
     private final List<EnvironmentLoad> environments = new ArrayList<>();
     private final List<FaultPeriod> nodeFaults = new ArrayList<>();
 
-    /**
-     * The SDKs of the instances.
-     *
-     * @param earlier that of some of them; null if all have the current one
-     */
-    public record Sdks(SdkVersion current, @Nullable SdkVersion earlier, int earlierPercent) {
-        Optional<SdkVersion> drawEarlier(Random random) {
-            return random.nextInt(100) < earlierPercent ? Optional.ofNullable(earlier) : Optional.empty();
-        }
-    }
-
     public WriteLoad(Site site, SiteCluster cluster, WriteWorkload workload) throws IOException {
         SDK_LOG.setLevel(Level.OFF);
         this.cluster = cluster;
@@ -65,8 +52,7 @@ public final class WriteLoad implements StoreAccess, AutoCloseable {
      *
      * @param protectedCount how many of them are protected
      */
-    public void start(int count, int protectedCount, Sdks sdks, long seed)
-            throws InterruptedException, ExecutionException {
+    public void start(int count, int protectedCount, long seed) throws InterruptedException, ExecutionException {
         Random random = new Random(seed);
         List<Callable<Boolean>> preparations = new ArrayList<>();
         for (int i = 1; i <= count; i++) {
@@ -74,7 +60,7 @@ public final class WriteLoad implements StoreAccess, AutoCloseable {
             EnvironmentLoad environment = new EnvironmentLoad(context, threads, log, random.nextLong());
             environments.add(environment);
             preparations.add(() -> {
-                environment.prepare(sdks);
+                environment.prepare();
                 return true;
             });
         }

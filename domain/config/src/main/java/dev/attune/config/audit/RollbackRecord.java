@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The writes that a rollback takes back. Audit records never change, so this is stored next to them, in the transaction of the rollback, and is
- * removed with them. Earlier versions ignore it.
+ * removed with them.
  *
  * @param timeMillis epoch milliseconds
  * @param byRollout whether it starts a rollout, whose end stores its {@link WriteResult}

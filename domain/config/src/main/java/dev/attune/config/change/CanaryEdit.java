@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * What a change does to a canary rule. The content of the edit is the content of the rule.
  *
  * @param rule the rule to set; null to give the content of the existing rule to all instances
- * @param replaced null if the rule may be set whatever has happened to it, as below compatibility level 6
+ * @param replaced null if the rule may be set whatever has happened to it
  */
 public record CanaryEdit(
         String name,

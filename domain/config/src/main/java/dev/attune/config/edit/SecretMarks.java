@@ -38,7 +38,6 @@ public final class SecretMarks {
             Pattern.compile("(?!\\{secret})(?i:\\{secret})(?<![^=:\\s\"'>].{8})(?=[^\\s\"'<,;/])");
 
     private static final Pattern WHOLE_FILE = Pattern.compile("\\{secret}(\r\n|\n|\r)?");
-    private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^[ \\t]*+(?:[#!]|//|<!--).*");
     private static final Pattern REST_OF_LINE = Pattern.compile("[^\r\n]*");
     private static final Pattern BAD_ESCAPE =
             Pattern.compile("(?i)unknown escape|escape sequence|tag or escape|hexadecimal digits");
@@ -69,26 +68,6 @@ public final class SecretMarks {
                             misspelled.group() + " is not a mark, so the value would be stored in plaintext (expected: "
                                     + MARK + " in lower case)");
         return document;
-    }
-
-    /** Encrypts as {@link #encrypt} does, but leaves a mark in a comment line as it is, in plaintext. */
-    public static Document encryptOutsideComments(
-            String file, Format format, Bytes content, UnaryOperator<String> encrypt, ParseLimits limits) {
-        if (!format.hasKeys() || !hasMark(TextFile.shown(content)))
-            return encrypt(file, format, content, encrypt, limits);
-        TextFile decoded = decode(file, content);
-        if (decoded.text().startsWith(MARK)) return encrypt(file, format, content, encrypt, limits);
-        String hidden = unusedMark(decoded.text()).replace("secret", "comment");
-        Bytes renamed = decoded.encoded(COMMENT_LINE
-                .matcher(decoded.text())
-                .replaceAll(line -> Matcher.quoteReplacement(line.group().replace(MARK, hidden))));
-        // A line of a multi-line value can look like a comment.
-        if (decoded.text().contains(hidden)
-                || parse(file, format, renamed, null, decoded.text(), limits).values().stream()
-                        .anyMatch(value -> value.contains(hidden)))
-            return encrypt(file, format, content, encrypt, limits);
-        String encrypted = encrypt(file, format, renamed, encrypt, limits).text();
-        return Document.read(file, format, decoded.encoded(encrypted.replace(hidden, MARK)), limits);
     }
 
     private static Bytes encryptBinary(Bytes content, UnaryOperator<String> encrypt) {

@@ -29,7 +29,7 @@ public final class YamlTags {
     private YamlTags() {}
 
     /** A tag that is unknown or does not fit its value. It is not repeated, because it may be a password. */
-    public record InvalidTag(TextPosition position, boolean hasValue, boolean isAnchor) {
+    public record InvalidTag(TextPosition position, boolean isAnchor) {
         public InvalidDocumentException toFailure() {
             if (isAnchor)
                 return position.invalid(
@@ -39,18 +39,14 @@ public final class YamlTags {
         }
     }
 
-    /** Returns whether {@link #findInvalid} can find anything in a text. */
-    public static boolean mayHaveInvalid(String text) {
-        return text.contains("!") || text.contains("&");
-    }
-
     /** Returns the first invalid tag of a YAML content, or else its first useless anchor. */
     public static Optional<InvalidTag> findInvalid(Document content) {
-        if (content.format() != Format.YAML || content.keys() == null || !mayHaveInvalid(content.text()))
+        String text = content.text();
+        if (content.format() != Format.YAML || content.keys() == null || !(text.contains("!") || text.contains("&")))
             return Optional.empty();
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
-        Parser parser = new ParserImpl(new StreamReader(content.text()), options);
+        Parser parser = new ParserImpl(new StreamReader(text), options);
         Map<String, InvalidTag> emptyAnchors = new LinkedHashMap<>();
         while (!parser.checkEvent(Event.ID.StreamEnd)) {
             Event event = parser.getEvent();
@@ -59,11 +55,9 @@ public final class YamlTags {
                     && scalar.getAnchor() != null
                     && scalar.isPlain()
                     && scalar.getValue().isEmpty())
-                emptyAnchors.put(scalar.getAnchor(), new InvalidTag(locate(event), false, true));
+                emptyAnchors.put(scalar.getAnchor(), new InvalidTag(locate(event), true));
             if (isValid(event)) continue;
-            boolean empty =
-                    event instanceof ScalarEvent scalar && scalar.getValue().isEmpty();
-            return Optional.of(new InvalidTag(locate(event), !empty, false));
+            return Optional.of(new InvalidTag(locate(event), false));
         }
         return emptyAnchors.values().stream().findFirst();
     }

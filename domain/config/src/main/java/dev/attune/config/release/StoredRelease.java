@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param gray whether it was released only to the instances of a canary rule
  * @param declaredFormat null if the suffix of the name selects the format
  * @param emergency whether it bypassed approvals and freeze windows
- * @param tuned null if it was written below compatibility level 6
+ * @param tuned null if an earlier version wrote it without them
  */
 public record StoredRelease(
         Release release,
@@ -50,11 +50,10 @@ public record StoredRelease(
         boolean emergency,
         LayerFacts layer,
         @Nullable TunedValues tuned) {
-    // These flags follow the bindings, where readers of the first format ignore them.
+    // These flags follow the bindings. The first format has none.
     private static final int PLACEHOLDERS_LEFT = 1;
     private static final int GRAY = 2;
     private static final int FORMAT_FOLLOWS = 4;
-    // Earlier versions ignore these marks.
     private static final int EMERGENCY = 8;
     private static final int LAYER_FOLLOWS = 16;
     private static final int TUNED_FOLLOW = 32;
@@ -184,7 +183,7 @@ public record StoredRelease(
 
     /** Returns whether releasing the same content now, with these bindings, would give the same values. */
     public boolean wouldMean(Map<String, String> now) {
-        return !fixed && References.foreign(bindings).equals(References.foreign(now));
+        return !fixed && bindings.equals(now);
     }
 
     /** Returns the stored form, which omits the revision. */
@@ -214,10 +213,12 @@ public record StoredRelease(
         Map<String, String> bindings = new LinkedHashMap<>();
         if (in.remaining() > 0) for (int left = in.count(2); left > 0; left--) bindings.put(in.text(), in.text());
         int marks = in.remaining() > 0 ? in.byteValue() : 0;
+        boolean fixed = (marks & PLACEHOLDERS_LEFT) == 0;
+        // Earlier versions also stored the values of other placeholders, which only the first format uses.
         return new StoredRelease(
                 release,
-                bindings,
-                (marks & PLACEHOLDERS_LEFT) == 0,
+                fixed || bindings.isEmpty() ? bindings : References.foreign(bindings),
+                fixed,
                 (marks & GRAY) != 0,
                 (marks & FORMAT_FOLLOWS) == 0 ? null : Format.parse(in.text()),
                 (marks & EMERGENCY) != 0,

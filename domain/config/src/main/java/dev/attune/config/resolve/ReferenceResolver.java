@@ -36,9 +36,6 @@ public final class ReferenceResolver {
     /** The shell's removal of a prefix. It is a reference only if a file has the name of the variable. */
     private static final Pattern SHELL_OR_FILE = Pattern.compile("\\w+#");
 
-    /** The maximum total length of the bindings that are stored only for nodes that read the first release format. */
-    private static final int EARLIER_MAX = 64 << 10;
-
     private final Coordinate file;
     private final String text;
     private final Map<String, String> raw;
@@ -87,8 +84,7 @@ public final class ReferenceResolver {
     /**
      * The resolved references of a file.
      *
-     * @param values by name. Names without a file are for nodes of the first release format, which expect every
-     *     placeholder to be resolved at release time
+     * @param values by name
      * @param open the placeholders without a default that neither the file nor its imports resolve
      */
     public record Bindings(Map<String, String> values, Set<String> open) {
@@ -158,7 +154,6 @@ public final class ReferenceResolver {
     public Bindings bind() {
         for (FileName each : imports) checkImport(each, new ArrayDeque<>(List.of(self())));
         countReferences().forEach(this::bindForeign);
-        Map<String, String> values = new LinkedHashMap<>(foreign);
         Map<String, String> below = EffectiveKeys.of(new Layer(file, 0, Map.of(), imports), known::get)
                 .keys();
         Placeholders here = new Placeholders(name -> {
@@ -166,18 +161,9 @@ public final class ReferenceResolver {
                     return own != null ? own : below.getOrDefault(name, foreign.get(name));
                 })
                 .reportMemoryTo(ExpansionLimit.forRelease(limits)::count);
-        int left = EARLIER_MAX;
-        for (String source : written)
-            for (Placeholders.Written each : Placeholders.in(source)) {
-                String name = each.name();
-                if (left < 0 || !References.isName(name) || values.containsKey(name)) continue;
-                Placeholders.Resolved value = here.resolve("${" + name + "}");
-                left -= value.text().length();
-                if (value.unresolved().isEmpty() && left >= 0) values.put(name, value.text());
-            }
         Set<String> open = new LinkedHashSet<>();
         for (String value : raw.values()) open.addAll(here.resolve(value).unresolved());
-        return new Bindings(values, open);
+        return new Bindings(foreign, open);
     }
 
     private FileName self() {

@@ -25,19 +25,14 @@ public final class References {
 
     /** Whether a placeholder of this name is a reference to another file. */
     static boolean isForeign(String name) {
-        return name.indexOf('#') >= 0 && isName(name);
+        return name.indexOf('#') >= 0 && NAME.matcher(name).matches();
     }
 
-    /** Returns the bindings that refer to other files. */
+    /** Returns the bindings that refer to other files. A release of the first format has others too. */
     public static Map<String, String> foreign(Map<String, String> bindings) {
         Map<String, String> foreign = new LinkedHashMap<>(bindings);
         foreign.keySet().removeIf(name -> !isForeign(name));
         return foreign;
-    }
-
-    /** Returns whether the first release format accepted this name in a reference. */
-    static boolean isName(String name) {
-        return NAME.matcher(name).matches();
     }
 
     /**

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How an environment delivers the writes that name no strategy.
  *
- * @param strategy null for the default of the compatibility level
+ * @param strategy null for the default, which is {@code checked}
  * @param voteSeconds how long a checked write waits for an instance's vote
  * @param protect whether a write goes through a canary, and its bake time undoes harm
  */
@@ -28,6 +28,10 @@ public record DeliveryDefaults(
         if (voteSeconds < 1 || voteSeconds > VOTE_SECONDS_MAX)
             throw new IllegalArgumentException(
                     "voteSeconds: " + voteSeconds + " (expected: 1.." + VOTE_SECONDS_MAX + ")");
+    }
+
+    public WriteStrategy strategyOrDefault() {
+        return strategy == null ? WriteStrategy.CHECKED : strategy;
     }
 
     /** Returns the strategy that applies at a level. */

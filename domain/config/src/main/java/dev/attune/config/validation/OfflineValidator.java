@@ -66,11 +66,8 @@ public final class OfflineValidator {
             warnings.addAll(TypoFinder.findWarnings(document.format(), document.text()));
             Optional<AttuneException> broken = TemplateRenderer.findSyntaxError(file.file(), document.bytes());
             if (broken.isPresent()) throw broken.get();
-            YamlTags.findInvalid(document).ifPresent(tag -> {
-                // Only the cluster's level decides about a custom tag, but one without a value is always a mistake.
-                if (!tag.hasValue()) throw tag.toFailure();
-                warnings.add(tag.toFailure().getMessage());
-            });
+            Optional<YamlTags.InvalidTag> tag = YamlTags.findInvalid(document);
+            if (tag.isPresent()) throw tag.get().toFailure();
             if (file.file().endsWith(".policy")) warnings.add("policies are not checked offline");
             if (file.file().endsWith(FileSchema.SUFFIX))
                 warnings.addAll(FileSchema.of(document).describeMisspelledKeywords());
@@ -120,13 +117,8 @@ public final class OfflineValidator {
         boolean complete = collectImports(file, file, imported);
         if (complete) schema.checkImports(List.copyOf(imported.values()), List.of());
         else warnings.add("required keys are not checked, because an imported file is not given");
-        try {
-            schema.checkOtherSpellings(document);
-            if (complete) schema.checkOtherSpellings(List.copyOf(imported.values()), List.of());
-        } catch (AttuneException e) {
-            // The cluster's level is unknown here.
-            warnings.add("refused from compatibility level 6: " + e.getMessage());
-        }
+        schema.checkOtherSpellings(document);
+        if (complete) schema.checkOtherSpellings(List.copyOf(imported.values()), List.of());
     }
 
     /** Adds what a file imports, in order of precedence. Returns whether all of it is given. */

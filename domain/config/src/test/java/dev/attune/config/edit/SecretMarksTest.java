@@ -171,18 +171,4 @@ final class SecretMarksTest {
             return ENCRYPTED;
         });
     }
-
-    @Test
-    void markInAComment_canStay_butNotOneInAValueThatLooksLikeAComment() {
-        String comment = "# write passwords as {secret}value\n";
-        Bytes plain = Bytes.utf8(comment + "a: \"{secret}x\"\n");
-        Bytes block = Bytes.utf8("a: |\n  # {secret}hunter2\n");
-
-        assertThat(SecretMarks.encryptOutsideComments("a.yaml", Format.YAML, plain, value -> "E", ParseLimits.DEFAULT)
-                        .text())
-                .isEqualTo(comment + "a: \"E\"\n");
-        assertThat(SecretMarks.encryptOutsideComments("a.yaml", Format.YAML, block, value -> "E", ParseLimits.DEFAULT)
-                        .text())
-                .doesNotContain("hunter2");
-    }
 }

@@ -161,7 +161,7 @@ public final class AttuneNode implements AutoCloseable {
         options.peers().forEach(addresses::learn);
         secretKeys = SecretKeyFile.open(options, data);
         awaitsKeys = options.joining().isPresent() && !data.hasBegun() && secretKeys.isAbsent();
-        Secrets secrets = new Secrets(secretKeys.keys(), this::readLevel);
+        Secrets secrets = new Secrets(secretKeys.keys());
         transport = PortBinder.forPeers(options, data.networkId(), addresses);
         try {
             core = NodeCore.start(new NodeCore.Parts(

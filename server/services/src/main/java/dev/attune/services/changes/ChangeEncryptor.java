@@ -14,7 +14,6 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.services.changes.ChangeService.Text;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.EditResolver;
@@ -34,10 +33,6 @@ record ChangeEncryptor(KeyspaceClient reads, EditResolver resolver) {
                 .toList();
         files.forEach(file -> caller.require(file, Verb.EDIT));
         long bytes = given.stream().mapToLong(each -> each.text().size()).sum();
-        boolean withSettings = given.stream().anyMatch(each -> each.edit().settings() != null);
-        reads.requireFeatureIf(withSettings, ClusterFeature.SETTINGS_IN_CHANGES);
-        reads.requireFeatureIf(
-                given.stream().anyMatch(each -> each.edit().canary() != null), ClusterFeature.CANARY_CHANGES);
         List<Text> encrypted = new ArrayList<>();
         for (int i = 0; i < files.size(); i++) {
             requireSize(given.size(), bytes);

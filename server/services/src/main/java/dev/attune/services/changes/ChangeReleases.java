@@ -14,7 +14,6 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.TxnAttachments;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -102,7 +101,6 @@ final class ChangeReleases {
 
     /** Returns the edits with the canary rules that they would replace now, so that a later change of such a rule is a conflict. */
     List<ChangeService.Text> addReplacedRules(String environment, List<ChangeService.Text> texts) {
-        if (!reads.compatibilityLevel().enables(Behavior.CANARY_REQUESTS_CONFLICT)) return texts;
         return texts.stream().map(each -> addReplacedRule(environment, each)).toList();
     }
 

@@ -299,7 +299,6 @@ public final class ChangeRoutes implements Routes {
 
     private Reply rollOut(Request request) {
         StartRolloutRequest body = request.json(StartRolloutRequest.class);
-        changes.checkRollout(request.principal(), environment(request), id(request), body);
         RolloutRecord record = changes.rollOut(
                 request.principal(), environment(request), id(request), body, Intent.isDeclaredIn(request));
         changes.checkStarted(record);
@@ -309,13 +308,11 @@ public final class ChangeRoutes implements Routes {
     private Reply approve(Request request) {
         String comment = FileRequests.message(request);
         if (!comment.isBlank()) changes.comment(request.principal(), environment(request), id(request), comment);
-        Change approved = changes.approve(
+        return toReply(changes.approve(
                 request.principal(),
                 environment(request),
                 id(request),
-                request.query("digest").orElse(""));
-        changes.checkApprover(request.principal(), approved);
-        return toReply(approved);
+                request.query("digest").orElse("")));
     }
 
     private Reply schedule(Request request) {
@@ -327,7 +324,6 @@ public final class ChangeRoutes implements Routes {
         long due = request.queryTime("at", 0);
         if (due <= 0) throw FileRequests.invalid("at: missing (expected: as in 2026-12-24T18:00:00Z)");
         StartRolloutRequest rollout = request.json(StartRolloutRequest.class);
-        changes.checkRollout(request.principal(), environment(request), id(request), rollout);
         return toReply(changes.schedule(request.principal(), environment(request), id(request), due, rollout));
     }
 

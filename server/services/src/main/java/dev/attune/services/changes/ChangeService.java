@@ -14,7 +14,6 @@ import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeFlow;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.format.Document;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -29,7 +28,6 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.changes.StoredChanges.StoredChange;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.imports.StaleReferences;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DryRunVote;
@@ -198,16 +196,10 @@ public final class ChangeService {
                     ErrorCode.PERMISSION_DENIED,
                     "A webhook or the override of another rollout needs the release permission.");
         releases.prepare(environment, change, rollout);
-        requireSupport(plan);
         boolean repeats = releases.isRepetition(environment, change, texts, plan);
         if (repeats) OwnStops.noteRepetition();
         return new ReleasePlan(rollout, plan.atMillis(), mayRelease, null, plan.reviewers(), plan.intended() || repeats)
                 .toWrite(environment, change.id());
-    }
-
-    private void requireSupport(ReleasePlan plan) {
-        if (!plan.isEmpty()) reads.requireFeature(ClusterFeature.RELEASE_PLANS);
-        reads.requireFeatureIf(plan.namesRestartScope(), ClusterFeature.COUNTED_STARTS);
     }
 
     private static boolean isAllowed(Principal caller, Verb verb, String environment, Change change) {
@@ -467,15 +459,7 @@ public final class ChangeService {
     }
 
     private static boolean isBlockedAsAuthor(Principal caller, StoredChange held) {
-        return held.rules().approvals() > 0
-                && held.level().enables(Behavior.AUTHORS_NEED_OTHERS)
-                && held.change().isWrittenBy(caller.name());
-    }
-
-    /** Adds a note if only the compatibility level has let the caller approve a change. */
-    void checkApprover(Principal caller, Change approved) {
-        if (approved.isWrittenBy(caller.name()) && !reads.compatibilityLevel().enables(Behavior.AUTHORS_NEED_OTHERS))
-            RequestWarnings.addNote("You approved what you wrote. From compatibility level 3, that is refused.");
+        return held.rules().approvals() > 0 && held.change().isWrittenBy(caller.name());
     }
 
     public Change reject(Principal caller, String environment, String id, String why) {
@@ -506,7 +490,6 @@ public final class ChangeService {
         if (dueMillis > 0) held.requireApprovedTime(dueMillis, clock.millis());
         ReleasePlan plan = held.plan().withScheduled(rollout == null ? null : held.requireApprovedRollout(rollout));
         releases.prepare(environment, held.change(), plan.scheduled());
-        requireSupport(plan);
         return stored.step(
                 held.withPlan(plan),
                 caller.name(),
@@ -576,13 +559,6 @@ public final class ChangeService {
             LOG.warn("event=emergency-comment-not-stored change={}", id, e);
         }
         return released;
-    }
-
-    /** Adds a note if a request has another strategy than the approved one. */
-    void checkRollout(Principal caller, String environment, String id, StartRolloutRequest given) {
-        if (readAuthorized(caller, Verb.RELEASE, environment, id).isUnapproved(given))
-            RequestWarnings.addNote(
-                    "The approval does not cover this strategy. From compatibility level 3, that is refused.");
     }
 
     /** Adds a note if other files still refer to a secret that a released change has replaced. */

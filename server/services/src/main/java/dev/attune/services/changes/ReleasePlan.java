@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param authorMayRelease whether the author had the permission to release the change
  * @param scheduled the rollout that replaces the requested one for the current schedule; null for none
  * @param reviewers the users whose review the author requested; null for none
- * @param intended whether the effect is intended. Earlier versions ignore it, and test the change as usual
+ * @param intended whether the effect is intended
  */
 record ReleasePlan(
         @Nullable StartRolloutRequest rollout,
@@ -62,13 +62,6 @@ record ReleasePlan(
 
     boolean isEmpty() {
         return !isRequested() && scheduled == null && reviewers == null;
-    }
-
-    /** Returns whether a rollout has the field {@code all}, which earlier versions do not know. */
-    boolean namesRestartScope() {
-        return Stream.of(rollout, scheduled)
-                .anyMatch(each ->
-                        each != null && each.restart() != null && each.restart().all() != null);
     }
 
     private boolean isRequested() {

@@ -8,7 +8,6 @@ import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeFlow;
 import dev.attune.config.change.ScheduledRelease;
 import dev.attune.config.record.Records;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -62,10 +61,9 @@ final class StoredChanges {
             EnvironmentSettings rules,
             long rulesRevision,
             ReleasePlan plan,
-            @Nullable String emergency,
-            CompatibilityLevel level) {
+            @Nullable String emergency) {
         StoredChange withPlan(ReleasePlan next) {
-            return new StoredChange(environment, change, revision, rules, rulesRevision, next, emergency, level);
+            return new StoredChange(environment, change, revision, rules, rulesRevision, next, emergency);
         }
 
         /** Returns the change with the intent of whoever releases it. Fails if its approvals do not cover that. */
@@ -87,8 +85,7 @@ final class StoredChanges {
                     EnvironmentSettings.NONE,
                     rulesRevision,
                     plan,
-                    reason,
-                    level);
+                    reason);
         }
 
         String digest(List<Bytes> texts) {
@@ -117,8 +114,7 @@ final class StoredChanges {
             if (change.editsCanary())
                 throw FileRequests.invalid(
                         "A change of a canary rule takes no rollout (expected: attune change release without options)");
-            boolean bound = plan.hasStrategy() || level.enables(CompatibilityLevel.Behavior.APPROVAL_BINDS_DEFAULT);
-            if (bound && isUnapproved(given))
+            if (isUnapproved(given))
                 throw new AttuneException(
                         ErrorCode.FAILED_PRECONDITION,
                         "Change " + change.id()
@@ -128,7 +124,7 @@ final class StoredChanges {
         }
 
         /** Returns whether a request has another strategy than the approvers have seen. */
-        boolean isUnapproved(StartRolloutRequest given) {
+        private boolean isUnapproved(StartRolloutRequest given) {
             return rules.approvals() > 0 && (plan.hasStrategy() ? plan.contradicts(given) : given.replacesDefault());
         }
 
@@ -186,8 +182,7 @@ final class StoredChanges {
                                 .toList()),
                 rules == null ? 0 : rules.modRevision(),
                 plan == null ? ReleasePlan.NONE : Records.read(plan.value(), ReleasePlan.class),
-                null,
-                reads.compatibilityLevel());
+                null);
     }
 
     /** Returns a filter for the changes that request the review of a user, in any letter case. An empty name selects all. */

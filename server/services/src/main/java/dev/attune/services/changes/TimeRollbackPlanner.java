@@ -10,7 +10,6 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.StoredRelease;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -48,7 +47,7 @@ final class TimeRollbackPlanner {
     private final Map<FileEdit, Bytes> edits = new LinkedHashMap<>();
     private final List<RollbackPlan.Kept> kept = new ArrayList<>();
     private final RollbackDiff diff = new RollbackDiff();
-    private final KeptSecrets secrets;
+    private final KeptSecrets secrets = new KeptSecrets();
     private long bytes;
 
     /** @param edits the edits with the contents that they lead to */
@@ -66,7 +65,6 @@ final class TimeRollbackPlanner {
         this.caller = caller;
         this.scope = scope;
         this.metadata = metadata;
-        this.secrets = new KeptSecrets(store.compatibilityLevel());
         this.graph = new ImportGraph(view, scope.environment());
         this.history = new PastReleases(store, pipeline.rolloutIndex(), view, scope.timeMillis());
     }
@@ -174,9 +172,8 @@ final class TimeRollbackPlanner {
         }
     }
 
-    private boolean stopsRollout(FileSnapshot snapshot, RollbackIntent intent) {
-        return view.store().compatibilityLevel().enables(CompatibilityLevel.Behavior.ROLLBACKS_STOP_ROLLOUTS)
-                && !LaterRollouts.find(snapshot, snapshot.current(), intent).isEmpty();
+    private static boolean stopsRollout(FileSnapshot snapshot, RollbackIntent intent) {
+        return !LaterRollouts.find(snapshot, snapshot.current(), intent).isEmpty();
     }
 
     private static RollbackDiff.Side readCurrent(FileSnapshot snapshot) {

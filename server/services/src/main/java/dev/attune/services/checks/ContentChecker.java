@@ -7,7 +7,6 @@ import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TxnAttachments;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.config.template.TemplateRenderer;
 import dev.attune.http.RequestWarnings;
@@ -34,7 +33,6 @@ import java.util.TreeSet;
 
 /** Runs every check of a new content, apart from those of the gate. Thread-safe; blocks. */
 public final class ContentChecker {
-    private final KeyspaceClient store;
     private final Secrets secrets;
     private final CatalogReader catalog;
     private final Schemas schemas = new Schemas();
@@ -43,7 +41,6 @@ public final class ContentChecker {
 
     public ContentChecker(
             KeyspaceClient store, Secrets secrets, PolicyTexts texts, PolicyFiles policies, InstanceReader instances) {
-        this.store = store;
         this.secrets = secrets;
         this.instances = instances;
         this.catalog = new CatalogReader(store);
@@ -54,17 +51,15 @@ public final class ContentChecker {
     public TxnAttachments check(FileSnapshot snapshot, Document content, PendingFiles pending) {
         Coordinate file = snapshot.file();
         catalog.requireKnownNames(snapshot);
-        ContentFeatures.require(store, file, content);
         Optional<YamlTags.InvalidTag> tag = YamlTags.findInvalid(content);
-        if (tag.isPresent() && store.compatibilityLevel().enables(Behavior.YAML_TAGS_REFUSED))
-            throw tag.get().toFailure();
+        if (tag.isPresent()) throw tag.get().toFailure();
         ServedFormat.requireDeclared(snapshot, content);
         ServedFormat.requireUnambiguous(file, content);
         UnusableSecrets unusable = UnusableSecrets.find(secrets, file, content);
         if (!unusable.isEmpty()) unusable.requireAllIn(snapshot.readCurrentContent());
-        FlagFileCheck.check(store, snapshot, content);
+        FlagFileCheck.check(snapshot, content);
         Optional<AttuneException> broken = TemplateRenderer.findSyntaxError(file.file(), content.bytes());
-        if (broken.isPresent() && store.compatibilityLevel().enables(Behavior.TEMPLATES_CHECKED)) throw broken.get();
+        if (broken.isPresent()) throw broken.get();
         List<Compare> schema = schemas.check(
                 snapshot,
                 snapshot.settings().schema().isEmpty() ? content : secrets.decryptSupplied(file, content),
@@ -83,7 +78,7 @@ public final class ContentChecker {
 
     /** Where writes are checked, fails if a connected instance rejects the release that a canary rule serves to it. */
     public void requireCanaryAccepted(FileSnapshot snapshot, long release) {
-        if (snapshot.environment().delivery().strategyAt(store.compatibilityLevel()) != WriteStrategy.CHECKED) return;
+        if (snapshot.environment().delivery().strategyOrDefault() != WriteStrategy.CHECKED) return;
         snapshot.view().beforeWaiting();
         Coordinate file = snapshot.file();
         for (InstanceRecord each : instances

@@ -2,10 +2,8 @@ package dev.attune.services.checks;
 
 import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.config.format.Document;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.model.Bytes;
 import dev.attune.services.files.FileSnapshot;
-import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.memory.NodeLimits;
 
 /** Validates a release of {@code flags.json} if the new or the current content is in flagd's format. */
@@ -13,7 +11,7 @@ final class FlagFileCheck {
     private FlagFileCheck() {}
 
     /** Fails with {@code INVALID_ARGUMENT}. */
-    static void check(KeyspaceClient store, FileSnapshot snapshot, Document content) {
+    static void check(FileSnapshot snapshot, Document content) {
         if (!snapshot.file().file().equals(FlagFileValidator.FILE)) return;
         Bytes current = snapshot.readCurrentContent();
         boolean wasFlags = !current.isEmpty()
@@ -21,7 +19,6 @@ final class FlagFileCheck {
                         Document.stored(FlagFileValidator.FILE, current, NodeLimits.parsing()));
         if (!wasFlags && !FlagFileValidator.definesFlags(content)) return;
         FlagFileValidator.validate(content);
-        if (store.compatibilityLevel().enables(Behavior.FLAG_VARIANTS_CHECKED))
-            FlagFileValidator.requireKnownVariants(content);
+        FlagFileValidator.requireKnownVariants(content);
     }
 }

@@ -194,10 +194,7 @@ public final class ImportSchemaChecker {
             List<Document> layers = List.copyOf(after.layers.values());
             List<Document> tolerated = List.copyOf(before.layers.values());
             compiled.checkImports(layers, tolerated);
-            Schemas.checkOtherSpellings(
-                    view,
-                    after.layers.keySet().iterator().next(),
-                    () -> compiled.checkOtherSpellings(layers, tolerated));
+            compiled.checkOtherSpellings(layers, tolerated);
         } catch (InvalidDocumentException e) {
             throw e.and("in application " + name.application() + ", cluster " + after.cluster + after.variant);
         }

@@ -4,7 +4,6 @@ import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -15,7 +14,6 @@ import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.imports.PendingFiles;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.memory.NodeLimits;
-import dev.attune.services.policies.GuardTexts;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.KeyEffectCheck;
 import dev.attune.services.policies.PolicyFiles;
@@ -63,7 +61,6 @@ final class PolicyCheck {
         List<Policy> policies =
                 Futures.await(PolicyTexts.compile(text.length(), () -> texts.read(snapshot.file(), text)));
         PolicySizeLimit.requireRoom(store, contents);
-        policies.forEach(each -> GuardTexts.requireLevel(each.guards(), store.compatibilityLevel()));
 
         check(snapshot, policies, pending);
     }
@@ -157,8 +154,7 @@ final class PolicyCheck {
     }
 
     private void checkKeys(FileSnapshot snapshot, TuningPolicy policy, PendingFiles pending, boolean acting) {
-        if (policy.lacksDirection() && store.compatibilityLevel().enables(Behavior.GOALS_STATE_DIRECTION))
-            throw invalid(policy, TuningPolicy.NO_DIRECTION);
+        if (policy.lacksDirection()) throw invalid(policy, TuningPolicy.NO_DIRECTION);
         Coordinate file = snapshot.file();
         Coordinate target = new Coordinate(
                 file.environment(),

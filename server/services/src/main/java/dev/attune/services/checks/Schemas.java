@@ -10,11 +10,9 @@ import dev.attune.config.release.Lookup;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.schema.FileSchema;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.Caches;
-import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Digests;
@@ -57,7 +55,7 @@ public final class Schemas {
             FileSchema found =
                     next.isEmpty() ? schema(snapshot.view(), schema, pointer.orElseThrow()) : compile(schema, next);
             found.check(text);
-            checkOtherSpellings(snapshot.view(), file, () -> found.checkOtherSpellings(text));
+            found.checkOtherSpellings(text);
             if (text.keys() == null)
                 RequestWarnings.add(
                         WarningCode.NOT_CHECKED,
@@ -70,17 +68,6 @@ public final class Schemas {
                 0,
                 "schema: there is no file " + settings.schema()
                         + " (expected: release it first, or remove it from the file's settings)");
-    }
-
-    /** Runs a check whose failure is only a warning at the earlier levels. */
-    static void checkOtherSpellings(StoreView view, Coordinate file, Runnable check) {
-        try {
-            check.run();
-        } catch (AttuneException e) {
-            if (view.store().compatibilityLevel().enables(Behavior.SCHEMAS_MATCH_SPELLINGS)) throw e;
-            RequestWarnings.add(
-                    WarningCode.UNPROTECTED, "Compatibility level 6 would refuse " + file + ": " + e.getMessage());
-        }
     }
 
     FileSchema schema(StoreView view, Coordinate file, Pointer pointer) {

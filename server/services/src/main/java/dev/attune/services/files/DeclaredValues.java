@@ -2,13 +2,10 @@ package dev.attune.services.files;
 
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
-import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TunedValues;
-import dev.attune.config.release.TxnAttachments;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -23,28 +20,19 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
-/** The entry to tuned and declared values. {@link FileTuning} has the rules, and {@link LegacyFileTuning} those of earlier levels. Thread-safe; blocks. */
+/** The entry to tuned and declared values. {@link FileTuning} has the rules. Thread-safe; blocks. */
 public final class DeclaredValues {
-    private final KeyspaceClient store;
     private final Transactions transactions;
     private final FileSnapshot.SettingsCache cache = new FileSnapshot.SettingsCache();
     private final PolicyFiles policies;
 
     public DeclaredValues(KeyspaceClient store, PolicyFiles policies) {
-        this.store = store;
         this.transactions = new Transactions(store);
         this.policies = policies;
     }
 
     public FileTuning of(FileSnapshot snapshot) {
-        return areStoredInReleases()
-                ? new FileTuning.Current(snapshot, policies)
-                : new LegacyFileTuning(snapshot, policies, store.compatibilityLevel());
-    }
-
-    /** Returns whether releases store the declared values, so that changing only one of those makes a release. */
-    public boolean areStoredInReleases() {
-        return store.compatibilityLevel().enables(CompatibilityLevel.Behavior.RELEASES_STORE_EDIT);
+        return new FileTuning(snapshot, policies);
     }
 
     /** Returns the declared value of a key that has the value {@code current}: that value, unless a policy has set it. */
@@ -82,18 +70,6 @@ public final class DeclaredValues {
     /** Returns the keys whose tuned values a deployed content would declare. */
     public List<String> listAdopted(Coordinate file, Bytes content, ReadLevel level) {
         return readTuned(file, level, tuning -> tuning.listAdopted(content)).orElse(List.of());
-    }
-
-    /** Below compatibility level 6, records what a deployed content declares although it causes no release. */
-    public void recordDeployment(Coordinate file, Bytes content, ReadLevel level) {
-        if (areStoredInReleases()
-                || !readTuned(file, level, FileTuning::wasEverTuned).orElse(false)) return;
-        transactions.run(view -> {
-            TxnAttachments record = of(FileSnapshot.read(view, cache, file))
-                    .declare(content, KeySet.NONE, KeySet.WHOLE_FILE)
-                    .record();
-            return record.operations().isEmpty() ? 0 : view.commit(record.compares(), record.operations());
-        });
     }
 
     /** Returns the content that a deployment would release, in a state that is at least this recent. */

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  * The tuned values of one file, and what each kind of edit does to them. Only a policy makes a value tuned. Each release stores these values, and
  * {@link TuningRecord} infers those of older ones. Get an instance from {@link DeclaredValues#of}. Not thread-safe; blocks.
  */
-public abstract sealed class FileTuning permits FileTuning.Current, LegacyFileTuning {
-    final FileSnapshot snapshot;
-    final Optional<TuningRecord> record;
+public final class FileTuning {
+    private final FileSnapshot snapshot;
+    private final Optional<TuningRecord> record;
     private final Coordinate file;
     private final PolicyFiles policies;
     private final TunedValues now;
@@ -44,13 +44,6 @@ public abstract sealed class FileTuning permits FileTuning.Current, LegacyFileTu
      * @param tuned the value that it replaces; null unless a policy had set that
      */
     public record Replacement(String key, String value, @Nullable String tuned, TuningPolicy policy) {}
-
-    /** The current rules, with no exception for an earlier level. */
-    static final class Current extends FileTuning {
-        Current(FileSnapshot snapshot, PolicyFiles policies) {
-            super(snapshot, policies);
-        }
-    }
 
     FileTuning(FileSnapshot snapshot, PolicyFiles policies) {
         this.snapshot = snapshot;
@@ -71,7 +64,7 @@ public abstract sealed class FileTuning permits FileTuning.Current, LegacyFileTu
         return stored.tuned() != null;
     }
 
-    TunedValues read(StoredRelease stored) {
+    private TunedValues read(StoredRelease stored) {
         if (knowsDeclared(stored)) return Objects.requireNonNull(stored.tuned());
         return record.map(each -> each.infer(stored, stored.release().number() == snapshot.current()))
                 .orElse(TunedValues.NONE);
@@ -83,7 +76,7 @@ public abstract sealed class FileTuning permits FileTuning.Current, LegacyFileTu
     }
 
     /** Returns the keys whose declared values would change if the release of a canary rule replaced the current one. */
-    public KeySet findRedeclared(StoredRelease current, StoredRelease rule, StoredRelease parent) {
+    public KeySet findRedeclared(StoredRelease current, StoredRelease rule) {
         return KeySet.between(parseDeclared(current), parseDeclared(rule));
     }
 
@@ -216,7 +209,7 @@ public abstract sealed class FileTuning permits FileTuning.Current, LegacyFileTu
     public List<Replacement> listReplaced(long release, Supplier<Bytes> content, KeySet named) {
         if (release == 0 || listActing().isEmpty()) return List.of();
         StoredRelease stored = snapshot.readRelease(release);
-        Map<String, String> hidden = readReplaced(stored).listHidden();
+        Map<String, String> hidden = read(stored).listHidden();
         Map<String, String> before = parseKeys(stored.release().text());
         List<Replacement> replaced = new ArrayList<>();
         parseKeys(content.get()).forEach((key, value) -> {
@@ -229,12 +222,7 @@ public abstract sealed class FileTuning permits FileTuning.Current, LegacyFileTu
         return replaced;
     }
 
-    /** Returns the tuned values of a release that was current until the last write. */
-    TunedValues readReplaced(StoredRelease stored) {
-        return read(stored);
-    }
-
-    TuningEffect toEffect(TunedValues next, Optional<TxnAttachments> update) {
+    private TuningEffect toEffect(TunedValues next, Optional<TxnAttachments> update) {
         return new TuningEffect(
                 null,
                 List.of(),
@@ -247,17 +235,17 @@ public abstract sealed class FileTuning permits FileTuning.Current, LegacyFileTu
         return now.entries().isEmpty() ? now : now.retainIn(parseKeys(content));
     }
 
-    Map<String, String> parseKeys(Bytes content) {
+    private Map<String, String> parseKeys(Bytes content) {
         return DeclaredValues.parseKeys(file, content);
     }
 
-    boolean isAdjusted(String key) {
+    private boolean isAdjusted(String key) {
         return findOwner(key)
                 .filter(policy -> !(policy.method() instanceof Method.ByThreshold))
                 .isPresent();
     }
 
-    Optional<TuningPolicy> findOwner(String key) {
+    private Optional<TuningPolicy> findOwner(String key) {
         return listActing().stream()
                 .filter(each -> each.keys().contains(key))
                 .max(Comparator.comparingInt(each -> each.action().priority()));

@@ -1,7 +1,6 @@
 package dev.attune.services.files;
 
 import dev.attune.config.record.Records;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
@@ -30,8 +29,7 @@ public record ManualValue(String value, long timeMillis) {
     /** Returns whether a value that no policy has set suspends the policies of its key. Blocks. */
     public static boolean suspendsTuning(
             KeyspaceClient reads, Coordinate file, String key, String value, long nowMillis) {
-        return !reads.compatibilityLevel().enables(CompatibilityLevel.Behavior.TUNING_CONTINUES)
-                || wasSetSince(reads, file, key, value, nowMillis - PIN_MILLIS + 1);
+        return wasSetSince(reads, file, key, value, nowMillis - PIN_MILLIS + 1);
     }
 
     static boolean wasSetSince(KeyspaceClient reads, Coordinate file, String key, String value, long sinceMillis) {

@@ -2,7 +2,6 @@ package dev.attune.services.files;
 
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.edit.KeyEdits;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -35,9 +34,8 @@ public final class PinnedValues {
                 || ManualValue.wasSetSince(store, file, key, value, pin.sinceMillis());
     }
 
-    /** Returns the content of a source with the values that {@code tune pin} holds, and warns of each one that it changes. Needs level 6. */
+    /** Returns the content of a source with the values that {@code tune pin} holds, and warns of each one that it changes. */
     public Bytes keep(Coordinate file, Bytes current, Bytes source) {
-        if (!store.compatibilityLevel().enables(CompatibilityLevel.Behavior.PINS_HOLD_VALUES)) return source;
         Map<String, ManualOverride> pins = list(file);
         if (pins.isEmpty()) return source;
         Map<String, String> present = DeclaredValues.parseKeys(file, current);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param merged its content with the tuned values that stay; null if that needs none
  * @param kept the keys whose tuned values replace those of the edit
  * @param record further writes, which are made even if the edit causes no release
- * @param values what the release stores; null below compatibility level 6
+ * @param values what the release stores; null for an edit without a content
  * @param redeclared the keys that change even if the text stays the same
  */
 public record TuningEffect(

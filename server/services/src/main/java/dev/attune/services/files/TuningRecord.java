@@ -27,9 +27,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of a file in which policies have changed keys. A release that was written below compatibility level 6 lacks its {@link TunedValues},
- * and this class infers them: a key counts as tuned while it has a value that its policy last gave it. Writes update the record at every level,
- * because the level can be lowered. Immutable.
+ * The record of a file in which policies have changed keys. A release of an earlier version may lack its {@link TunedValues}, and this class
+ * infers them: a key counts as tuned while it has a value that its policy last gave it. Immutable.
  */
 public final class TuningRecord {
     private static final String PREFIX = "tuned/declared/";

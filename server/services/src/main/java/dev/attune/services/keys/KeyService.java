@@ -2,7 +2,6 @@ package dev.attune.services.keys;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -76,12 +75,7 @@ public final class KeyService {
     public CompletableFuture<CommandResult> write(Principal caller, @Nullable RequestId id, Operation operation) {
         caller.require(Permission.WRITE_KEYS);
         Operation confined = KeyAccessChecker.confine(caller, operation);
-        try {
-            requireNoSecret(confined);
-        } catch (AttuneException marked) {
-            // Checked second, so that other writes do not read the level.
-            if (keyspace.compatibilityLevel().enables(Behavior.STRAY_SECRET_MARKS_REFUSED)) throw marked;
-        }
+        requireNoSecret(confined);
         return writes.write(caller.name(), new Command.Mutate(id, confined));
     }
 

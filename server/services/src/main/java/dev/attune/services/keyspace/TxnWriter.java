@@ -41,7 +41,6 @@ public final class TxnWriter {
         // No single value may exceed a command, so the keyspace refuses such a transaction.
         if (fitsOneCommand(txn) || txn.then().stream().anyMatch(each -> sizeOf(each) > COMMAND_BYTES))
             return Futures.await(keyspace.write(new Command.Mutate(null, txn)));
-        Futures.await(keyspace.requireFeature(ClusterFeature.LARGE_CHANGES));
         StagedTxn.requireSize(estimateBytes(txn));
         return writeStaged(keyspace, txn);
     }

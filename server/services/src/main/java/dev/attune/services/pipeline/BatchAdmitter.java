@@ -1,13 +1,11 @@
 package dev.attune.services.pipeline;
 
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.PinnedValues;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.RolloutIndexCache;
@@ -16,14 +14,12 @@ import dev.attune.services.policies.PolicyFiles;
 import dev.attune.services.rules.RuleChecker;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.undo.LaterRollouts;
-import dev.attune.services.undo.RollbackIntent;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** Plans a batch and passes it through the gate. Writes, dry runs and queries all take these two steps, which only read. Thread-safe; blocks. */
 final class BatchAdmitter {
-    private static final int SMALL_BATCH_FILES = 40;
 
     final KeyspaceClient store;
     final ContentParser parser;
@@ -46,17 +42,16 @@ final class BatchAdmitter {
             ContentChecker checker,
             InstanceReader instances) {
         this.store = store;
-        this.parser = new ContentParser(secrets, store::compatibilityLevel);
+        this.parser = new ContentParser(secrets);
         this.declared = new DeclaredValues(store, policies);
         this.rolloutIndex = new RolloutIndexCache(store);
         this.validator = new EditValidator(store, checker, rolloutIndex, declared);
-        this.rollouts = new RunningRollouts(store, rolloutIndex);
+        this.rollouts = new RunningRollouts(rolloutIndex);
         this.rules = new RuleChecker(store, policies, checker.schemas(), audit);
         this.effects = new WriteEffects(store, declared, new PinnedValues(store, audit::millis), instances);
         this.checks = new WriteChecks(store, rules, effects);
         this.merging = new VersionMerger.Parts(checker, validator, rollouts);
-        this.gate = new ReleaseGate(
-                new RolloutRules(secrets, policies, store::compatibilityLevel), audit, store::compatibilityLevel);
+        this.gate = new ReleaseGate(new RolloutRules(secrets, policies), audit);
     }
 
     /** Admits an ordinary write. Fails with the reason of its first invalid edit, or with that of the gate. */
@@ -75,7 +70,6 @@ final class BatchAdmitter {
     }
 
     private Plan plan(StoreView view, Batch batch, Set<Long> ended, VersionMerger.Mode mode) {
-        store.requireFeatureIf(batch.edits().size() > SMALL_BATCH_FILES, ClusterFeature.LARGE_CHANGES);
         BatchPlanner planner = createPlanner(batch);
         Plan plan = planner.plan(view, settingsCache, ended);
         checks.runBeforeCommit(view, plan);
@@ -91,20 +85,15 @@ final class BatchAdmitter {
     }
 
     /** Returns the rollouts that a batch stops by going back before them, and those that are queued behind them. */
-    Set<Long> findLaterRollouts(StoreView view, Batch batch, boolean urgent) {
+    Set<Long> findLaterRollouts(StoreView view, Batch batch) {
         Set<Long> later = new TreeSet<>();
         for (FileEdit edit : batch.edits()) {
-            if (!(edit instanceof FileEdit.RollBack back) || !stopsRollouts(back, urgent)) continue;
+            if (!(edit instanceof FileEdit.RollBack back)) continue;
             FileSnapshot snapshot = read(view, edit.file());
             if (later.addAll(LaterRollouts.find(snapshot, back.release(), back.intent())))
                 later.addAll(rollouts.listQueued(List.of(snapshot)));
         }
         return later;
-    }
-
-    private boolean stopsRollouts(FileEdit.RollBack back, boolean urgent) {
-        return store.compatibilityLevel().enables(CompatibilityLevel.Behavior.ROLLBACKS_STOP_ROLLOUTS)
-                || (urgent && back.intent() instanceof RollbackIntent.ToRelease);
     }
 
     /** Adds the rollouts that are queued on the files of a plan, or else those that run on them. Returns whether any is new. */

@@ -148,7 +148,6 @@ final class BatchPlanner {
         if (!edit.changesValuesForAll()) return tuning.leave(content);
         if (!(edit instanceof FileEdit.PutEncrypted put)) return tuning.declare(content, edit.namedKeys(), KeySet.NONE);
         return Optional.ofNullable(put.reversal())
-                .filter(any -> declared.areStoredInReleases())
                 .flatMap(reversal -> Restoration.planReviewed(snapshot, reversal, content, tuning))
                 .orElseGet(() -> tuning.declare(content, KeySet.NONE, KeySet.ofNames(put.declares())));
     }

@@ -35,12 +35,12 @@ public final class BatchQueries {
     }
 
     private void requireAdmitted(StoreView view, Batch batch) {
-        admitter.admit(view, batch, admitter.findLaterRollouts(view, batch, false), VersionMerger.Mode.ORDINARY);
+        admitter.admit(view, batch, admitter.findLaterRollouts(view, batch), VersionMerger.Mode.ORDINARY);
     }
 
     /** Returns the rollouts that an urgent release of a batch would end. */
     public Set<Long> findOverlappingRollouts(StoreView view, Batch batch) {
-        Set<Long> replaced = admitter.findLaterRollouts(view, batch, false);
+        Set<Long> replaced = admitter.findLaterRollouts(view, batch);
         while (true) {
             ReleaseGate.AdmittedPlan plan = admitter.admit(view, batch, replaced, VersionMerger.Mode.URGENT);
             if (!admitter.addOverlapping(plan, replaced)) return replaced;

@@ -13,7 +13,6 @@ import dev.attune.config.release.GrayRule;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.StoredRelease;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Placeholders;
@@ -27,17 +26,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /** Turns what an author sends into a parsed content with encrypted secrets. Thread-safe; blocks. */
 final class ContentParser {
     static final FilePlanner LIMITS = new FilePlanner(Release.TEXT_BYTES_MAX);
 
     private final Secrets secrets;
-    private final Supplier<CompatibilityLevel> level;
 
-    ContentParser(Secrets secrets, Supplier<CompatibilityLevel> level) {
-        this.level = level;
+    ContentParser(Secrets secrets) {
         this.secrets = secrets;
     }
 
@@ -63,8 +59,8 @@ final class ContentParser {
 
     /** Encrypts the next content of a file. An overlay keeps the secret marks of its default file. */
     private Document encryptNext(FileSnapshot snapshot, Bytes content, boolean plaintext) {
-        boolean inherits = !plaintext && level.get().enables(CompatibilityLevel.Behavior.OVERLAYS_KEEP_SECRETS);
-        return encrypt(snapshot.file(), snapshot.format(), inherits ? OverlaySecrets.mark(snapshot, content) : content);
+        return encrypt(
+                snapshot.file(), snapshot.format(), plaintext ? content : OverlaySecrets.mark(snapshot, content));
     }
 
     /** Returns the current content with its secrets encrypted by the node's first key. */
@@ -117,19 +113,15 @@ final class ContentParser {
         return ServedFormat.requireKnownEscapes(snapshot, content, document);
     }
 
-    private Bytes fillNamedSecrets(FileSnapshot snapshot, StoredRelease current, Bytes content) {
-        if (!level.get().enables(CompatibilityLevel.Behavior.SECRETS_NAMED) || !NamedSecrets.mayOccurIn(content))
-            return content;
+    private static Bytes fillNamedSecrets(FileSnapshot snapshot, StoredRelease current, Bytes content) {
+        if (!NamedSecrets.mayOccurIn(content)) return content;
         Coordinate file = snapshot.file();
         return NamedSecrets.fill(
                 file.toString(), current.parse(file.file(), NodeLimits.parsing()), snapshot.format(), content);
     }
 
-    private Bytes restoreMarks(FileSnapshot snapshot, StoredRelease current, Bytes content) {
+    private static Bytes restoreMarks(FileSnapshot snapshot, StoredRelease current, Bytes content) {
         if (!hasSecrets(current)) return content;
-        // Nacos clients never see the marks, so theirs are restored at every level.
-        if (snapshot.requestedType() == null
-                && !level.get().enables(CompatibilityLevel.Behavior.REPLACED_SECRETS_ENCRYPTED)) return content;
         // A release without a declared format may have been parsed as properties, although its type is another.
         Format currentFormat = Objects.requireNonNullElse(
                 current.declaredFormat(), ServedFormat.findStored(snapshot).orElse(snapshot.format()));

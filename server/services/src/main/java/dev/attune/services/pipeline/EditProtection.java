@@ -17,20 +17,18 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BinaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps {@code apply} and {@code promote} from repeating the {@link StoppedEdits} of an environment, and from undoing its {@link EmergencyValues}.
- * {@link LegacyProtection} has the rules of earlier levels. An instance serves one request. Not thread-safe; blocks.
+ * An instance serves one request. Not thread-safe; blocks.
  */
 public final class EditProtection {
     private final KeyspaceClient store;
     private final StoppedEdits edits;
     private final Map<Coordinate, EmergencyValues> emergencies;
-    private final LegacyProtection legacy;
     private final Intent intent;
     private boolean repeatsStage;
 
@@ -75,31 +73,21 @@ public final class EditProtection {
         // That read has brought this node up to date.
         ReadLevel local = level.linearizable() ? ReadLevel.STALE : level;
         this.edits = new StoppedEdits(store, environment, local, permissions);
-        this.legacy = new LegacyProtection(store, environment, local);
     }
 
     /** Returns the warnings of a write. Fails with {@code FAILED_PRECONDITION} if it repeats or undoes something that no override names. */
     public List<CodedWarning> check(Candidate write, List<String> overrides) {
-        return check(write, overrides, null);
-    }
-
-    /** @param reuse gives a content the ciphertexts that another content has for the same secrets; null if it has no newly encrypted one */
-    public List<CodedWarning> check(Candidate write, List<String> overrides, @Nullable BinaryOperator<Bytes> reuse) {
         RepeatedParts all = edits.find(write);
         RepeatedParts repeated = all.retain(each -> !intent.lifts(each.stop()));
         List<String> lifted = new ArrayList<>(all.listNames());
         lifted.removeAll(repeated.listNames());
         repeatsStage |= all.entries().stream().anyMatch(each -> each.known() && Intent.IF_REPEATED.lifts(each.stop()));
         RepeatedParts blocked = repeated.without(overrides);
-        if (legacy.decidesAlone()) {
-            List<CodedWarning> warnings = checkValues(write, overrides, lifted, reuse);
-            if (warnings.isEmpty() || !overrides.isEmpty()) legacy.warnOf(blocked, write.file);
-            return warnings;
-        }
         // While an emergency value is current, its own refusal says what the source must have.
         blocked.retain(each -> each.stop().kind() != StoppedWrite.Kind.EMERGENCY)
                 .requireNone();
-        List<CodedWarning> warnings = checkValues(write, overrides, lifted, reuse);
+        List<CodedWarning> warnings = new ArrayList<>();
+        checkValues(write, overrides, lifted).ifPresent(warnings::add);
         blocked.requireNone();
         repeated.toWarning()
                 .filter(own -> warnings.stream().noneMatch(each -> each.code().equals(own.code())))
@@ -113,34 +101,22 @@ public final class EditProtection {
     }
 
     /** @param lifted the keys that only Attune has stopped, and that the intent frees */
-    private List<CodedWarning> checkValues(
-            Candidate write, List<String> overrides, List<String> lifted, @Nullable BinaryOperator<Bytes> reuse) {
-        List<CodedWarning> warnings = new ArrayList<>();
-        // A stopped value is named first, because it is the likely cause of the rollback.
-        legacy.checkRepeat(
-                        write,
-                        Stream.concat(overrides.stream(), lifted.stream()).toList(),
-                        reuse)
-                .map(WarningCode.STOPPED_VALUE::with)
-                .ifPresent(warnings::add);
+    private Optional<CodedWarning> checkValues(Candidate write, List<String> overrides, List<String> lifted) {
         EmergencyValues emergency = emergencies.get(write.file);
-        if (emergency != null && write.next != null)
-            emergency
-                    .checkUndo(
-                            write.format,
-                            write.current,
-                            write.next,
-                            overrides,
-                            each -> legacy.isBinding(each) && !(each.rollback() && lifted.contains(each.key())))
-                    .map(WarningCode.EMERGENCY_UNDONE::with)
-                    .ifPresent(warnings::add);
-        return warnings;
+        if (emergency == null || write.next == null) return Optional.empty();
+        return emergency
+                .checkUndo(
+                        write.format,
+                        write.current,
+                        write.next,
+                        overrides,
+                        each -> !(each.rollback() && lifted.contains(each.key())))
+                .map(WarningCode.EMERGENCY_UNDONE::with);
     }
 
     /** Returns the files in which anything is protected. */
     public Set<Coordinate> listFiles() {
         Set<Coordinate> files = new LinkedHashSet<>(emergencies.keySet());
-        files.addAll(legacy.listFiles());
         files.addAll(edits.listFiles());
         return files;
     }
@@ -161,7 +137,7 @@ public final class EditProtection {
         Set<String> rolledBack = new LinkedHashSet<>();
         for (EmergencyValues.Entry each : listCurrentValues(file))
             (each.rollback() ? rolledBack : emergency).add(each.key());
-        if (!legacy.decidesAlone()) rolledBack.addAll(edits.listRolledBack(file));
+        rolledBack.addAll(edits.listRolledBack(file));
         return new ProtectedKeys(List.copyOf(emergency), List.copyOf(rolledBack));
     }
 
@@ -179,7 +155,6 @@ public final class EditProtection {
     public void forgetStopped(Coordinate file, boolean deleted) {
         if (deleted) edits.forgetAfterDeletion(file);
         else edits.forget(file);
-        legacy.forget(file);
     }
 
     /** Ends the protection of the emergency values that a source has too. A null content means that it lacks the file. */
@@ -193,12 +168,6 @@ public final class EditProtection {
         EmergencyValues values = emergencies.get(file);
         if (values != null) values.settleAll(store);
         forgetStopped(file, false);
-    }
-
-    /** Ends the protection of the values that no promotion of this whole source would undo or repeat. */
-    public void settleValues(Candidate source) {
-        settleEmergencies(source.file, source.format, source.next);
-        legacy.forgetUnlessIn(source);
     }
 
     /** Forgets the stopped edits of a file unless a promotion of this whole source would repeat one. */

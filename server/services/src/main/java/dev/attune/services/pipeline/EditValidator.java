@@ -13,7 +13,6 @@ import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.config.resolve.ReferenceResolver;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Audience;
@@ -116,9 +115,7 @@ final class EditValidator {
                         ErrorCode.CONFLICT,
                         "Canary rule " + canary.ruleName() + " was modified after this change was requested.");
             CanaryRuleLimit.check(store, snapshot, canary.rule());
-            KeySet keys = canariesFollow()
-                    ? snapshot.readLayers(snapshot.present()).chooseKeys(canary.ruleName(), document)
-                    : null;
+            KeySet keys = snapshot.readLayers(snapshot.present()).chooseKeys(canary.ruleName(), document);
             return new PlannedEdit(
                     resolved,
                     exposures,
@@ -127,7 +124,7 @@ final class EditValidator {
                     metadata -> PLANNER.gray(
                             snapshot.file(),
                             snapshot.pointer(),
-                            keys == null ? content : content.declaring(keys),
+                            content.declaring(keys),
                             canary.rule(),
                             keys,
                             bound,
@@ -138,10 +135,6 @@ final class EditValidator {
             FilePlan plan = PLANNER.publish(snapshot.file(), snapshot.pointer(), content, bound, metadata);
             return current ? new FilePlan.Unchanged(snapshot.current()) : plan;
         });
-    }
-
-    boolean canariesFollow() {
-        return store.compatibilityLevel().enables(CompatibilityLevel.Behavior.CANARIES_FOLLOW);
     }
 
     /** Returns whether the current release has this content, and the same values for its references. */
@@ -303,10 +296,10 @@ final class EditValidator {
     private boolean undoesNoWrite(FileSnapshot snapshot, StoredRelease rule) {
         StoredRelease current = snapshot.readRelease(snapshot.current());
         StoredRelease parent = snapshot.findRelease(rule.release().parent()).orElse(null);
-        if (!canariesFollow() || parent == null) return false;
+        if (parent == null) return false;
         FileTuning tuning = declared.of(snapshot);
         return !KeySet.between(tuning.parseDeclared(parent), tuning.parseDeclared(current))
-                .overlaps(tuning.findRedeclared(current, rule, parent));
+                .overlaps(tuning.findRedeclared(current, rule));
     }
 
     /**

@@ -42,11 +42,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that emergency releases and rollbacks gave one file, and that its source has not had since. A pipeline must not undo them by
- * accident. A value counts only while it is current or declared, so any other write except tuning ends its protection. From level 6 on,
- * rollbacks add no values: {@link StoppedEdits} blocks what they took back.
+ * The values that emergency releases gave one file, and that its source has not had since. A pipeline must not undo them by accident. A value
+ * counts only while it is current or declared, so any other write except tuning ends its protection. A rollback adds no values, because
+ * {@link StoppedEdits} blocks what it took back.
  *
- * @param deleter the author of the last such write if it deleted the file; otherwise null
+ * @param deleter the author of the last emergency release or rollback if it deleted the file; otherwise null
  * @param revision the revision of the stored record; 0 for none
  * @param declared returns the declared value of a key that has some value
  */
@@ -59,8 +59,6 @@ record EmergencyValues(
     private static final String FOLDER = "emergency/";
     // Beyond this, the content is protected as a whole.
     private static final int KEYS_MAX = 100;
-    // The records must not make a large rollback exceed the size of a transaction.
-    private static final int ROLLBACK_KEYS_MAX = 5_000;
     private static final int REASON_LENGTH_MAX = 200;
     private static final int NAMED_MAX = 5;
 
@@ -69,11 +67,10 @@ record EmergencyValues(
      *
      * @param key the key, or the name of the file for its whole content
      * @param digest the SHA-256 of the stored value; empty if the release removed it
-     * @param rollback whether the write was an ordinary rollback, and no emergency
+     * @param rollback whether it is the value of an ordinary rollback, which only earlier versions stored
      */
     record Entry(String key, String digest, String author, String reason, boolean rollback) {}
 
-    /** Rollbacks have their own list, because an earlier version would take them for emergencies. */
     private record Stored(List<Entry> entries, @Nullable List<Entry> rollbacks, @Nullable String deleter) {
         static Bytes encode(List<Entry> all, @Nullable String deleter) {
             return Records.write(new Stored(
@@ -122,7 +119,7 @@ record EmergencyValues(
         return read(snapshot).map(EmergencyValues::deleter);
     }
 
-    /** Returns the write that records the values of an emergency release or a rollback; empty for any other edit. */
+    /** Returns the write that records the values of an emergency release, or the deletion by a rollback; empty for any other edit. */
     static Optional<Operation> planRecord(Plan.PlannedEdit planned, Batch batch) {
         ReleaseMetadata metadata = batch.metadata();
         FileEdit edit = planned.resolved().edit();
@@ -142,8 +139,7 @@ record EmergencyValues(
         List<String> changed = findChangedKeys(file, before, after);
         if (emergency && edit instanceof FileEdit.EditKeys named) changed = addNamedKeys(changed, named.keys(), after);
         if (changed.isEmpty()) return Optional.empty();
-        if (!emergency && changed.size() * batch.edits().size() > ROLLBACK_KEYS_MAX) changed = List.of(file.file());
-        if (rollback && !LegacyProtection.recordsValues(snapshot.view().store())) changed = List.of();
+        if (rollback) changed = List.of();
         String reason = Excerpts.truncate(metadata.message(), REASON_LENGTH_MAX);
         // An earlier value of the same key stays, because the instances may yet refuse this release.
         List<Entry> entries = read(snapshot).stream()
@@ -153,7 +149,7 @@ record EmergencyValues(
             String value = after.get(key);
             String digest = value == null ? "" : key.equals(file.file()) ? value : Digests.sha256(Bytes.utf8(value));
             entries.removeIf(each -> each.key.equals(key) && each.digest.equals(digest));
-            entries.add(new Entry(key, digest, metadata.author(), reason, !emergency));
+            entries.add(new Entry(key, digest, metadata.author(), reason, false));
         }
         return Optional.of(
                 Operation.Put.of(key(file), Stored.encode(entries, after.isEmpty() ? metadata.author() : null)));

@@ -6,7 +6,6 @@ import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.release.GrayRule;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.Pointer;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -27,13 +26,11 @@ import org.jspecify.annotations.Nullable;
 /** Finds the overlays and canary rules that keep other values than a write sets, in one view. Not thread-safe; blocks. */
 final class MissedVersionFinder {
     private final InstanceReader instances;
-    private final CompatibilityLevel level;
     private final Overlays overlays = new Overlays();
     private final Map<String, List<InstanceRecord>> fleets = new HashMap<>();
 
-    MissedVersionFinder(InstanceReader instances, CompatibilityLevel level) {
+    MissedVersionFinder(InstanceReader instances) {
         this.instances = instances;
-        this.level = level;
     }
 
     /** @param moves all moves of a write that is stored, but may still be rolling out */
@@ -82,11 +79,10 @@ final class MissedVersionFinder {
     /** @param pending whether the write is not current yet, so that no rule has followed it */
     private List<MissedVersion> findRules(FileSnapshot snapshot, WrittenKeys written, boolean pending) {
         Pointer pointer = snapshot.present();
-        boolean willFollow = pending && level.enables(CompatibilityLevel.Behavior.CANARIES_FOLLOW);
         List<MissedVersion> missed = new ArrayList<>();
         for (GrayRule rule : pointer.gray()) {
             Document version = Overlays.parse(snapshot, rule.release());
-            List<String> keys = willFollow
+            List<String> keys = pending
                     ? written.listOverridden(
                             version, snapshot.readLayers(pointer).findKeys(rule))
                     : written.listDiffering(version);

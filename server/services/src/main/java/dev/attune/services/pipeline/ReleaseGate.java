@@ -7,7 +7,6 @@ import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.RolloutLock;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -16,7 +15,6 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.files.FileSnapshot;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.notify.event.EmergencyRelease;
 import dev.attune.services.notify.event.Notification;
 import dev.attune.services.policies.PolicyRollout;
@@ -32,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -42,10 +39,8 @@ import java.util.stream.Collectors;
 public final class ReleaseGate {
     private final RolloutRules rules;
     private final Audit audit;
-    private final Supplier<CompatibilityLevel> level;
 
-    ReleaseGate(RolloutRules rules, Audit audit, Supplier<CompatibilityLevel> level) {
-        this.level = level;
+    ReleaseGate(RolloutRules rules, Audit audit) {
         this.audit = audit;
         this.rules = rules;
     }
@@ -60,13 +55,9 @@ public final class ReleaseGate {
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT,
                     "An emergency release needs a reason (expected: a message, as with -m)");
-        if (metadata.has(Exemption.INTENDED) && !plan.files().isEmpty())
-            plan.files().get(0).snapshot().view().store().checkFeature(ClusterFeature.INTENDED_WRITES);
-        List<String> warnings = new ArrayList<>();
         for (Plan.PlannedEdit file : plan.files()) {
             if (file.direction() == Direction.FURTHER_BACK || file.direction() == Direction.OVERRULE)
-                checkOldRollback(plan.batch(), file.resolved(), file.direction() == Direction.OVERRULE)
-                        .ifPresent(warnings::add);
+                checkOldRollback(plan.batch(), file.resolved(), file.direction() == Direction.OVERRULE);
             if (file.direction() == Direction.UNDO) checkSecretRollback(plan.batch(), file.resolved());
             for (Plan.Exposure each : file.exposures()) {
                 try {
@@ -76,27 +67,17 @@ public final class ReleaseGate {
                 }
             }
         }
-        return new AdmittedPlan(plan, warnings, metadata.has(Exemption.INTENDED));
+        return new AdmittedPlan(plan, metadata.has(Exemption.INTENDED));
     }
 
-    /** Returns a warning if only the compatibility level lets the rollback pass. */
-    private Optional<String> checkOldRollback(Batch batch, ResolvedEdit edit, boolean overrules) {
+    private void checkOldRollback(Batch batch, ResolvedEdit edit, boolean overrules) {
         try {
             requireOpenEnvironment(batch, edit);
-            return Optional.empty();
         } catch (AttuneException e) {
             String context = overrules
                     ? "This rollback undoes somebody else's rollback or emergency release: "
                     : "This rollback undoes more than the last release: ";
-            if (level.get().enables(CompatibilityLevel.Behavior.OLD_ROLLBACKS_GATED))
-                throw batch.describe(edit.file(), Plan.Exposure.explain(context, e));
-            if (overrules)
-                return Optional.of(
-                        "This rollback of " + edit.file()
-                                + " undoes somebody else's rollback or emergency release. From compatibility level 3, approvals and freezes apply to that.");
-            return Optional.of(
-                    "This rollback of " + edit.file()
-                            + " undoes more than the last release. From compatibility level 3, approvals and freezes apply to that.");
+            throw batch.describe(edit.file(), Plan.Exposure.explain(context, e));
         }
     }
 
@@ -105,8 +86,7 @@ public final class ReleaseGate {
         try {
             requireOpenEnvironment(batch, edit);
         } catch (AttuneException e) {
-            if (level.get().enables(CompatibilityLevel.Behavior.ROLLBACKS_STAY)
-                    && edit.restored() != null
+            if (edit.restored() != null
                     && RollbackSecrets.undoesRotationByOther(
                             edit.snapshot(), edit.restored(), batch.metadata().author()))
                 throw batch.describe(
@@ -214,14 +194,12 @@ public final class ReleaseGate {
     public final class AdmittedPlan {
         private final Plan plan;
 
-        private final List<String> warnings;
         private final List<FileSnapshot> files;
         private final boolean intended;
 
-        private AdmittedPlan(Plan plan, List<String> warnings, boolean intended) {
+        private AdmittedPlan(Plan plan, boolean intended) {
             this.intended = intended;
             this.plan = plan;
-            this.warnings = warnings;
             List<FileSnapshot> snapshots = new ArrayList<>(plan.files().size());
             for (Plan.PlannedEdit each : plan.files()) snapshots.add(each.snapshot());
             this.files = Collections.unmodifiableList(snapshots);
@@ -245,15 +223,14 @@ public final class ReleaseGate {
                             .noneMatch(each -> OwnStops.repeatsStage(
                                     each.snapshot(), each.resolved().bytes()))) return this;
             OwnStops.noteRepetition();
-            return new AdmittedPlan(plan, warnings, true);
+            return new AdmittedPlan(plan, true);
         }
 
-        /** Returns what the author of a rollback must know, such as the secrets that it changes. */
+        /** Describes the secrets that a rollback changes. */
         List<String> describeRollback() {
-            List<String> all = new ArrayList<>(warnings);
-            plan.files()
-                    .forEach(each -> each.resolved().describeRestoredSecrets().ifPresent(all::add));
-            return all;
+            return plan.files().stream()
+                    .flatMap(each -> each.resolved().describeRestoredSecrets().stream())
+                    .toList();
         }
 
         /** Returns the slowest of the rollout policies that name a changed key. */

@@ -1,6 +1,5 @@
 package dev.attune.services.pipeline;
 
-import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
@@ -12,12 +11,8 @@ import dev.attune.config.release.StoredRelease;
 import dev.attune.config.resolve.FileName;
 import dev.attune.config.resolve.Layer;
 import dev.attune.config.resolve.ReferenceResolver;
-import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
-import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
-import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Digests;
 import dev.attune.model.text.TextFile;
@@ -48,7 +43,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,18 +56,12 @@ final class RolloutRules {
     private final PolicyFiles policies;
     // Null for an unknown author.
     private final @Nullable ReleaseMetadata metadata;
-    private final Supplier<CompatibilityLevel> level;
 
-    RolloutRules(Secrets secrets, PolicyFiles policies, Supplier<CompatibilityLevel> level) {
-        this(secrets, policies, level, null);
+    RolloutRules(Secrets secrets, PolicyFiles policies) {
+        this(secrets, policies, null);
     }
 
-    private RolloutRules(
-            Secrets secrets,
-            PolicyFiles policies,
-            Supplier<CompatibilityLevel> level,
-            @Nullable ReleaseMetadata metadata) {
-        this.level = level;
+    private RolloutRules(Secrets secrets, PolicyFiles policies, @Nullable ReleaseMetadata metadata) {
         this.secrets = secrets;
         this.policies = policies;
         this.metadata = metadata;
@@ -81,7 +69,7 @@ final class RolloutRules {
 
     /** Returns rules that compare secrets by their plaintext if the author may read them. */
     RolloutRules forAuthor(ReleaseMetadata metadata) {
-        return new RolloutRules(secrets, policies, level, metadata);
+        return new RolloutRules(secrets, policies, metadata);
     }
 
     /** Returns the rollout policy that applies to a change of a file: the slowest of those that name a changed key. */
@@ -95,38 +83,6 @@ final class RolloutRules {
         List<PolicyFiles.Found> found = policies.findAll(snapshot.view(), file.environment(), application);
         if (found.stream().noneMatch(each -> each.policy() instanceof RolloutPolicy)) return Optional.empty();
         Optional<Document> content = Optional.ofNullable(text).map(bytes -> parse(file, format, bytes));
-        Optional<PolicyRollout> required = findAmong(plan, snapshot, content, found);
-        if (required.isEmpty() && !coversMore()) warnOfUncoveredKey(plan, snapshot, content, found);
-        return required;
-    }
-
-    private boolean coversMore() {
-        return level.get().enables(Behavior.PATTERNS_COVER_MORE);
-    }
-
-    private void warnOfUncoveredKey(
-            Plan plan, FileSnapshot snapshot, Optional<Document> content, List<PolicyFiles.Found> found) {
-        try {
-            new RolloutRules(secrets, policies, () -> CompatibilityLevel.NEWEST, metadata)
-                    .findAmong(plan, snapshot, content, found)
-                    .ifPresent(missed -> RequestWarnings.add(
-                            WarningCode.UNPROTECTED,
-                            "Rollout policy " + missed.policy() + " covers key " + missed.key() + " of "
-                                    + snapshot.file() + " only from compatibility level 6."));
-        } catch (AttuneException e) {
-            if (e.code() != ErrorCode.TOO_LARGE) throw e;
-            RequestWarnings.add(
-                    WarningCode.NOT_CHECKED,
-                    "The rules of " + snapshot.file() + " were not checked: " + e.getMessage());
-        }
-    }
-
-    private Predicate<String> matcher(RolloutPolicy policy) {
-        return PolicyRollout.matcher(policy.keys(), level.get());
-    }
-
-    private Optional<PolicyRollout> findAmong(
-            Plan plan, FileSnapshot snapshot, Optional<Document> content, List<PolicyFiles.Found> found) {
         List<PolicyRollout> some = findByValues(plan, snapshot, content, found);
         Optional<PolicyRollout> one = findByContent(snapshot, content, found);
         return Stream.concat(some.stream(), one.stream()).max(byMinimumDuration());
@@ -193,13 +149,12 @@ final class RolloutRules {
         for (String application : applications) {
             EffectiveChange change = new EffectiveChange(
                     value -> secrets.toComparable(snapshot.file(), value, readable), snapshot, next);
-            change.load(application, name -> coversMore() ? bindPending(plan, name) : List.of());
+            change.load(application, name -> bindPending(plan, name));
             boolean imported = change.loadsChangedFile()
                     && !application.equals(snapshot.file().application());
             // A layer has no keys for profiles.
-            Set<String> profileKeys = imported && coversMore()
-                    ? compare(snapshot.file(), readCurrent(snapshot), content, true)
-                    : Set.of();
+            Set<String> profileKeys =
+                    imported ? compare(snapshot.file(), readCurrent(snapshot), content, true) : Set.of();
             Set<String> clusters = new TreeSet<>(Set.of(snapshot.file().cluster()));
             if (clusters.contains(Coordinate.DEFAULT_CLUSTER)) clusters.addAll(change.clusters());
             for (String cluster : clusters) {
@@ -208,7 +163,7 @@ final class RolloutRules {
                         .flatMap(each -> each instanceof RolloutPolicy policy ? policy.keys().stream() : Stream.empty())
                         .toList();
                 NavigableSet<String> keys = new TreeSet<>(profileKeys);
-                keys.addAll(change.findChangedKeys(application, cluster, PolicyRollout.matcher(patterns, level.get())));
+                keys.addAll(change.findChangedKeys(application, cluster, new KeyPatterns(patterns)::covers));
                 selectSlowest(active, keys).ifPresent(required::add);
             }
         }
@@ -287,7 +242,7 @@ final class RolloutRules {
 
     private Map<ProfileKey, String> listValues(Coordinate file, Optional<Document> content, boolean profilesOnly) {
         Map<ProfileKey, String> values = new HashMap<>();
-        content.filter(each -> each.keys() == null && coversMore())
+        content.filter(each -> each.keys() == null)
                 .ifPresent(whole -> values.put(
                         new ProfileKey("", KeyPatterns.WHOLE_FILE),
                         whole.text().isEmpty()
@@ -312,16 +267,15 @@ final class RolloutRules {
                 .toList();
     }
 
-    private Optional<PolicyRollout> selectSlowest(List<Policy> all, NavigableSet<String> changed) {
+    private static Optional<PolicyRollout> selectSlowest(List<Policy> all, NavigableSet<String> changed) {
         return all.stream()
                 .filter(RolloutPolicy.class::isInstance)
                 .map(RolloutPolicy.class::cast)
-                .flatMap(policy ->
-                        changed.stream()
-                                .filter(matcher(policy))
-                                .findFirst()
-                                .map(key -> rollout(policy, key, all))
-                                .stream())
+                .flatMap(policy -> changed.stream()
+                        .filter(new KeyPatterns(policy.keys())::covers)
+                        .findFirst()
+                        .map(key -> rollout(policy, key, all))
+                        .stream())
                 .max(byMinimumDuration());
     }
 

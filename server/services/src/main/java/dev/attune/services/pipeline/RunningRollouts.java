@@ -13,8 +13,6 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.rollout.record.Target;
 import dev.attune.services.files.FileSnapshot;
-import dev.attune.services.keyspace.ClusterFeature;
-import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.RolloutIndexCache;
 import java.util.List;
@@ -25,11 +23,9 @@ import java.util.stream.Stream;
 
 /** Decides whether a rollout lets a write of other keys into its file. Thread-safe; blocks. */
 final class RunningRollouts {
-    private final KeyspaceClient store;
     private final RolloutIndexCache index;
 
-    RunningRollouts(KeyspaceClient store, RolloutIndexCache index) {
-        this.store = store;
+    RunningRollouts(RolloutIndexCache index) {
         this.index = index;
     }
 
@@ -41,8 +37,7 @@ final class RunningRollouts {
                 .map(stored -> RolloutRecordCodec.decodeRecord(stored.value()).plan())
                 .filter(plan -> plan.strategy() instanceof Strategy.Progressive
                         || (urgent && !plan.kind().isWrite())
-                        || restarts(view, environment, lock))
-                .filter(plan -> store.supports(ClusterFeature.MERGED_WRITES));
+                        || restarts(view, environment, lock));
     }
 
     private static boolean restarts(StoreView view, String environment, RolloutLock lock) {

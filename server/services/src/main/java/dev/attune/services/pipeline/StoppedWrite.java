@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stored fact that a write of one file was stopped, and that its source may still have it. It names releases and holds nothing of their
- * contents, so purging a release leaves nothing to guess. Each has its own key, so that concurrent stops lose none. Earlier versions ignore it.
+ * contents, so purging a release leaves nothing to guess. Each has its own key, so that concurrent stops lose none.
  *
  * @param before the release without the edit; 0 if the file was absent
  * @param after the release with the edit; 0 for a deletion
@@ -144,13 +144,11 @@ public record StoppedWrite(
                                                 .orElse(null))
                                 .store()));
         }
-        if (LegacyProtection.recordsValues(view.store()))
-            writes.addAll(StoppedValues.planRecords(view, stopped, cause));
         return writes;
     }
 
     /** Returns a rollout's move with the writes that were merged since; empty for the trial of a policy, which comes from no source. */
-    static Optional<FileMove> findMove(StoreView view, RolloutRecord rollout, FileMove planned) {
+    private static Optional<FileMove> findMove(StoreView view, RolloutRecord rollout, FileMove planned) {
         Coordinate file = planned.file();
         if (planned.before() == planned.after()
                 || readRelease(view, file, planned.after())

@@ -2,7 +2,6 @@ package dev.attune.services.pipeline;
 
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.release.Reversal;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.config.ReleaseKind;
@@ -25,27 +24,22 @@ import java.util.stream.Collectors;
 final class UndoneRestarts {
     private final StoreView view;
     private final RolloutIndexCache rollouts;
-    private final CompatibilityLevel level;
 
-    UndoneRestarts(StoreView view, RolloutIndexCache rollouts, CompatibilityLevel level) {
+    UndoneRestarts(StoreView view, RolloutIndexCache rollouts) {
         this.view = view;
         this.rollouts = rollouts;
-        this.level = level;
     }
 
     /** Returns the restarts of the writes that a plan undoes. If it cannot repeat them, it warns instead. */
     RestartPlan choose(ReleaseGate.AdmittedPlan plan, WriteStrategy strategy) {
         List<RolloutRecord> undone = listUndone(plan.unwrap().batch());
         if (undone.isEmpty()) return RestartPlan.DEFAULT;
-        if (strategy != WriteStrategy.IMMEDIATE && level.enables(CompatibilityLevel.Behavior.UNDOS_RESTART))
+        if (strategy != WriteStrategy.IMMEDIATE)
             return undone.stream()
                     .map(each -> each.plan().restarts())
                     .max(Comparator.comparing(RestartPlan::scope).thenComparing(RestartPlan::timeoutMillis))
                     .orElseThrow();
-        boolean restartsAnyway = strategy == WriteStrategy.CHECKED
-                && plan.files().get(0).environment().restart()
-                && level.enables(CompatibilityLevel.Behavior.WRITES_RESTART);
-        for (RolloutRecord each : undone) if (!restartsAnyway || restartsAll(each)) warn(each);
+        undone.forEach(this::warn);
         return RestartPlan.DEFAULT;
     }
 
@@ -64,10 +58,6 @@ final class UndoneRestarts {
         return List.copyOf(undone.values());
     }
 
-    private static boolean restartsAll(RolloutRecord rollout) {
-        return rollout.plan().restarts().scope() == RestartScope.ALL;
-    }
-
     private void warn(RolloutRecord rollout) {
         String environment = rollout.environment();
         Set<String> owners = rollout.plan().files().stream()
@@ -83,7 +73,7 @@ final class UndoneRestarts {
                     // The author may have no permission to see the applications that import a file.
                     String application = owners.contains(instance.application()) ? instance.application() : "APP";
                     String command = "attune restart " + environment + "/" + application
-                            + (restartsAll(rollout) ? " --restart-all" : "");
+                            + (rollout.plan().restarts().scope() == RestartScope.ALL ? " --restart-all" : "");
                     RequestWarnings.add(
                             WarningCode.RESTART_NEEDED,
                             "Rollout " + rollout.number()

@@ -97,9 +97,7 @@ final class VersionMerger {
     private PlannedEdit merge(PlannedEdit edit) {
         FileSnapshot snapshot = edit.snapshot();
         Pointer pointer = snapshot.pointer().orElse(null);
-        if (pointer == null
-                || (pointer.hold() == null && (pointer.gray().isEmpty() || !parts.validator.canariesFollow())))
-            return edit;
+        if (pointer == null || (pointer.hold() == null && pointer.gray().isEmpty())) return edit;
         Pointer origin =
                 replaced.isEmpty() ? pointer : StoredPointers.readUndone(snapshot.view(), snapshot.file(), replaced);
         RolloutLock lock = origin.hold();
@@ -134,7 +132,7 @@ final class VersionMerger {
         if (next == null) return Optional.empty();
         FileCopier copier = new FileCopier(edit, snapshot.readLayers(origin), next);
         if (lock != null && !copier.copyRollout(lock)) return Optional.empty();
-        if (parts.validator.canariesFollow()) origin.gray().forEach(copier::copyRule);
+        origin.gray().forEach(copier::copyRule);
         return Optional.of(copier.copies);
     }
 
@@ -211,11 +209,9 @@ final class VersionMerger {
                     && (plan.batch().metadata().has(Exemption.EMERGENCY) || !hasMergedWrite(lock));
         }
 
-        /** From level 6 on, a tuning step does not count. */
+        /** A tuning step does not count. */
         private boolean hasMergedWrite(RolloutLock lock) {
             Set<FileMove> moves = findMoves(snapshot, lock).orElseThrow();
-            if (edit.tuning().values() == null)
-                return !moves.contains(new FileMove(edit.file(), lock.former(), lock.release()));
             long last = RollbackHistory.findLastWrite(snapshot).release().number();
             return moves.stream().anyMatch(each -> each.file().equals(edit.file()) && last > each.after());
         }

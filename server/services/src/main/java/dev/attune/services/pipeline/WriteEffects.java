@@ -4,7 +4,6 @@ import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.layers.KeySet;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.services.files.DeclaredValues;
@@ -95,14 +94,13 @@ final class WriteEffects {
     }
 
     MissedVersionFinder createFinder() {
-        return new MissedVersionFinder(instances, store.compatibilityLevel());
+        return new MissedVersionFinder(instances);
     }
 
     private Optional<String> describeTuning(FileSnapshot snapshot, FileTuning.Replacement change) {
         Coordinate file = snapshot.file();
         String policy = change.policy().metadata().name();
-        boolean neverWaits = change.policy().offValue().isPresent()
-                && store.compatibilityLevel().enables(CompatibilityLevel.Behavior.FLAG_OFF_FIRST);
+        boolean neverWaits = change.policy().offValue().isPresent();
         if (!neverWaits
                 && ManualValue.suspendsTuning(
                         store,

@@ -54,7 +54,6 @@ import org.jspecify.annotations.Nullable;
 public final class WritePipeline {
     final BatchAdmitter admitter;
     final InstanceDelivery delivery;
-    private final KeyspaceClient store;
     private final Transactions transactions;
     private final Audit audit;
 
@@ -68,7 +67,6 @@ public final class WritePipeline {
             InstanceDelivery delivery) {
         this.admitter = new BatchAdmitter(store, audit, secrets, policies, checker, instances);
         this.delivery = delivery;
-        this.store = store;
         this.transactions = new Transactions(store);
         this.audit = audit;
     }
@@ -213,16 +211,15 @@ public final class WritePipeline {
         // Where immediate is only the default strategy, a write ends no rollout that somebody has started.
         VersionMerger.Mode mode =
                 strategy == WriteStrategy.IMMEDIATE ? VersionMerger.Mode.URGENT : VersionMerger.Mode.ORDINARY;
-        Set<Long> replaced = admitter.findLaterRollouts(view, batch, false);
+        Set<Long> replaced = admitter.findLaterRollouts(view, batch);
         Optional<IncidentRepair> repair = Optional.empty();
         for (boolean isFirst = true; ; isFirst = false) {
             ReleaseGate.AdmittedPlan plan = admitter.admit(view, batch, replaced, mode);
             if (strategy == WriteStrategy.CHECKED) plan = plan.intendIfRepeated();
             WriteStrategy chosen = strategy != null
                     ? strategy
-                    : plan.files().get(0).environment().delivery().strategyAt(store.compatibilityLevel());
-            RestartPlan restarts =
-                    new UndoneRestarts(view, admitter.rolloutIndex, store.compatibilityLevel()).choose(plan, chosen);
+                    : plan.files().get(0).environment().delivery().strategyOrDefault();
+            RestartPlan restarts = new UndoneRestarts(view, admitter.rolloutIndex).choose(plan, chosen);
             InstanceDelivery.Order order = new InstanceDelivery.Order(
                     plan,
                     chosen,
@@ -236,8 +233,7 @@ public final class WritePipeline {
             if (order.isUrgent()) {
                 delivery.handOverOpenWrite(view, plan);
                 endsMore = mode == VersionMerger.Mode.URGENT || plan.isUrgent()
-                        ? replaced.addAll(admitter.findLaterRollouts(view, batch, true))
-                                || admitter.addOverlapping(plan, replaced)
+                        ? admitter.addOverlapping(plan, replaced)
                         : replaced.addAll(delivery.findWritesInFlight(view, plan));
             }
             if (endsMore) continue;

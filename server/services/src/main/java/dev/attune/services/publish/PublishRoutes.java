@@ -118,7 +118,7 @@ public final class PublishRoutes implements Routes {
     private Reply setKey(Request request) {
         String value = Documents.decode(request.body());
         PublishResult done = editKey(request, value);
-        publisher.checkReferences(request.principal(), FileRequests.coordinate(request), done);
+        publisher.checkContent(request.principal(), FileRequests.coordinate(request), done);
         // Most values are one line. A long one may be a certificate whose lines were joined.
         return published(
                 done,
@@ -168,7 +168,7 @@ public final class PublishRoutes implements Routes {
         WriteOptions options = readOptions(request);
         publisher.checkRollback(request.principal(), file, to, FileRequests.force(request));
         PublishResult done = publisher.rollback(request.principal(), file, to, options);
-        publisher.checkReferences(request.principal(), file, done);
+        publisher.checkContent(request.principal(), file, done);
         return published(done);
     }
 

@@ -176,26 +176,15 @@ public final class PublishService {
     /** Returns false if {@link #checkContent} would find nothing. Does not block. */
     public boolean needsContentCheck(Principal caller, PublishResult done) {
         caller.require(Permission.KNOWN);
-        return done.created()
-                && (new LevelWarnings(store.compatibilityLevel(), files).mayApply(done.release())
-                        || SecretSyntax.mayHaveEncrypted(done.release().text()));
-    }
-
-    /** Notes what a higher level would change in a content that the caller has just released, and the references that it leaves behind. */
-    public void checkContent(Principal caller, Coordinate file, PublishResult done) {
-        if (!needsContentCheck(caller, done)) return;
-        new LevelWarnings(store.compatibilityLevel(), files)
-                .find(caller, file, done.release())
-                .forEach(RequestWarnings::addNote);
-        checkReferences(caller, file, done);
+        return done.created() && SecretSyntax.mayHaveEncrypted(done.release().text());
     }
 
     /** Notes the files whose references still have a secret that this release has replaced. */
-    void checkReferences(Principal caller, Coordinate file, PublishResult done) {
+    public void checkContent(Principal caller, Coordinate file, PublishResult done) {
+        if (!needsContentCheck(caller, done)) return;
         Release release = done.release();
-        if (done.created() && SecretSyntax.mayHaveEncrypted(release.text()))
-            StaleReferences.describe(store, caller, file, release.parent(), release.number())
-                    .ifPresent(RequestWarnings::addNote);
+        StaleReferences.describe(store, caller, file, release.parent(), release.number())
+                .ifPresent(RequestWarnings::addNote);
     }
 
     /** Encrypts the secrets of an application again with the node's first key, in the files that the caller administers. Returns the new releases. */

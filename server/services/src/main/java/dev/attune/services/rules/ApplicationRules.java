@@ -2,8 +2,6 @@ package dev.attune.services.rules;
 
 import dev.attune.config.format.KeyPatterns;
 import dev.attune.config.schema.FileSchema;
-import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.config.Coordinate;
@@ -13,7 +11,6 @@ import dev.attune.services.checks.Schemas;
 import dev.attune.services.files.UnknownName;
 import dev.attune.services.policies.OverrideKind;
 import dev.attune.services.policies.PolicyFiles;
-import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.policies.PolicyTexts;
 import dev.attune.tuning.policy.RolloutPolicy;
 import dev.attune.tuning.policy.TuningPolicy;
@@ -171,16 +168,9 @@ final class ApplicationRules {
 
     private void addRolloutPolicy(Coordinate source, RolloutPolicy policy, List<Rule> rules) {
         String name = policy.metadata().name();
-        CompatibilityLevel level = files.view().store().compatibilityLevel();
         Set<Coordinate> all = listConfiguration();
         for (String pattern : policy.keys()) {
             Coverage coverage = coverKeys(all, pattern, new KeyPatterns(List.of(pattern))::covers);
-            if (!coverage.isEmpty() && !level.enables(Behavior.PATTERNS_COVER_MORE))
-                coverage = count(
-                                all,
-                                PolicyRollout.matcher(List.of(pattern), level)
-                                        .and(key -> !key.equals(KeyPatterns.WHOLE_FILE)))
-                        .orElse(Coverage.nothing("it covers " + coverage.text() + " only from compatibility level 6."));
             rules.add(create(Rule.Kind.ROLLOUT_POLICY, source.file(), name + " (" + pattern + ")", coverage));
         }
         if (!policy.guardsFrom().isEmpty())

@@ -11,8 +11,6 @@ import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.format.TextPosition;
-import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -39,7 +37,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -57,14 +54,8 @@ public final class Secrets {
 
     private final SecretKeys keys;
     private final ValueCipher cipher;
-    private final Supplier<CompatibilityLevel> level;
 
     public Secrets(SecretKeys keys) {
-        this(keys, () -> CompatibilityLevel.NEWEST);
-    }
-
-    public Secrets(SecretKeys keys, Supplier<CompatibilityLevel> level) {
-        this.level = level;
         this.keys = keys;
         this.cipher = new ValueCipher(keys);
     }
@@ -126,10 +117,8 @@ public final class Secrets {
             supplied.add(encrypted);
             return encrypted;
         };
-        Document document = level.get().enables(Behavior.STRAY_SECRET_MARKS_REFUSED)
-                ? SecretMarks.encrypt(file.file(), format, content, encrypt, NodeLimits.parsing())
-                : SecretMarks.encryptOutsideComments(file.file(), format, content, encrypt, NodeLimits.parsing());
-        return document.withSuppliedSecrets(supplied);
+        return SecretMarks.encrypt(file.file(), format, content, encrypt, NodeLimits.parsing())
+                .withSuppliedSecrets(supplied);
     }
 
     /** Encrypts one value. Fails with {@code FAILED_PRECONDITION} when this node has no key. */

@@ -43,7 +43,6 @@ public final class SettingsJson {
                         each.reason()))
                 .toList();
         TuningBudgets budgets = settings.tuning();
-        // Clients send this object back, and an older node refuses a field that it does not know.
         var tuning = budgets.equals(TuningBudgets.DEFAULT)
                 ? null
                 : new EnvironmentSettingsResponse.Tuning(
@@ -67,7 +66,7 @@ public final class SettingsJson {
                 delivery.protect() ? true : null);
     }
 
-    /** Keeps the current value of the settings that an older client does not know and so does not send. */
+    /** Keeps the format and the environment-specific keys if the body has none. */
     public static FileSettings toSettings(FileSettingsRequest body, FileSettings current) {
         return new FileSettings(
                 Boolean.TRUE.equals(body.shared()),
@@ -78,7 +77,7 @@ public final class SettingsJson {
                 Objects.requireNonNullElse(body.environmentKeys(), current.environmentKeys()));
     }
 
-    /** Keeps the approvals of applications, the protection and the bake time if the body has none, because an older client does not send them. */
+    /** Keeps the approvals of applications, the protection and the bake time if the body has none. */
     public static EnvironmentSettings toSettings(EnvironmentSettingsRequest body, EnvironmentSettings current) {
         return new EnvironmentSettings(
                 requireNonNullElse(body.approvals(), 0),

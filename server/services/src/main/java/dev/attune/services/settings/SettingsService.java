@@ -7,12 +7,10 @@ import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.change.SettingsEdit;
-import dev.attune.config.format.Format;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
-import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -25,7 +23,6 @@ import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.imports.DependencyCheck;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
@@ -144,11 +141,7 @@ public final class SettingsService {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
         String name = file.file();
         settings.formatOf(name).requireAllowedFor(name);
-        List<Compare> compares =
-                caller.rights().allows(Verb.ADMIN, file.environment(), "", "") ? List.of() : admit(file, settings);
-        reads.requireFeatureIf(name.contains("/"), ClusterFeature.FOLDERS);
-        reads.requireFeatureIf(settings.formatOf(name) != Format.of(name), ClusterFeature.DECLARED_FORMATS);
-        return compares;
+        return caller.rights().allows(Verb.ADMIN, file.environment(), "", "") ? List.of() : admit(file, settings);
     }
 
     public EnvironmentSettings environment(Principal caller, String environment) {
@@ -161,10 +154,6 @@ public final class SettingsService {
     /** Replaces an environment's settings; returns the revision. */
     public long put(Principal caller, String environment, EnvironmentSettings settings) {
         caller.require(List.of(Verb.ADMIN), environment, "", "");
-        reads.requireFeatureIf(
-                settings.delivery().strategy() == WriteStrategy.CHECKED, ClusterFeature.CHECKED_DELIVERY);
-        reads.requireFeatureIf(!settings.applicationApprovals().isEmpty(), ClusterFeature.APPLICATION_APPROVALS);
-        reads.requireFeatureIf(settings.delivery().protect(), ClusterFeature.PROTECTED_WRITES);
         List<String> relaxed = environment(caller, environment).listRelaxedBy(settings, audit.millis());
         List<Operation> writes = new ArrayList<>();
         writes.add(Operation.Put.of(EnvironmentSettings.key(environment), settings.encode()));

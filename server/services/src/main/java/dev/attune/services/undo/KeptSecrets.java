@@ -1,9 +1,6 @@
 package dev.attune.services.undo;
 
-import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.release.StoredRelease;
-import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.http.RequestWarnings;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.outcomes.PastReleases;
@@ -19,27 +16,23 @@ import java.util.TreeSet;
 
 /**
  * Selects the secrets that a rollback to a time leaves alone. A write of nothing but secrets is a rotation, and the old values may not work
- * any more. A secret that was written with other keys, such as a host, belongs to them and returns with them. Below level 5, only its
- * {@link LoginKeys} count as such keys. Not thread-safe; blocks.
+ * any more. A secret that was written with other keys, such as a host, belongs to them and returns with them.
+ * Not thread-safe; blocks.
  */
 public final class KeptSecrets {
     private final Map<Coordinate, List<Step>> byFile = new HashMap<>();
     private final Map<Long, List<Step>> byWrite = new HashMap<>();
-    private final Map<Step, List<String>> plainKeys = new HashMap<>();
-    private final CompatibilityLevel level;
-
-    public KeptSecrets(CompatibilityLevel level) {
-        this.level = level;
-    }
+    private final Map<Step, Boolean> plainKeys = new HashMap<>();
 
     private record Step(FileSnapshot snapshot, long before, long after, long revision) {
         RotatedSecrets compare() {
             return RotatedSecrets.between(snapshot.file(), snapshot.readRelease(before), snapshot.readRelease(after));
         }
 
-        List<String> listPlainKeys() {
-            return snapshot.compare(compare().kept(), snapshot.readRelease(after))
-                    .names();
+        boolean hasPlainKeys() {
+            return !snapshot.compare(compare().kept(), snapshot.readRelease(after))
+                    .names()
+                    .isEmpty();
         }
     }
 
@@ -77,7 +70,7 @@ public final class KeptSecrets {
         for (Step step : byFile.getOrDefault(snapshot.file(), List.of())) {
             if (open.isEmpty()) break;
             for (String name : step.compare().names())
-                if (open.contains(name) && returnsWithWrite(step, name)) {
+                if (open.contains(name) && hasPlainKeys(step)) {
                     open.remove(name);
                     kept.put(name, step.before);
                 }
@@ -91,21 +84,9 @@ public final class KeptSecrets {
         return kept;
     }
 
-    private boolean returnsWithWrite(Step step, String secret) {
-        Coordinate file = step.snapshot.file();
-        for (Step part : byWrite.getOrDefault(step.revision, List.of())) {
-            Coordinate other = part.snapshot.file();
-            for (String key : plainKeys.computeIfAbsent(part, Step::listPlainKeys)) {
-                if (level.enables(CompatibilityLevel.Behavior.SECRETS_RETURN_WITH_WRITE)) return true;
-                if (!other.application().equals(file.application()) || !LoginKeys.belongsTo(key, secret)) continue;
-                RequestWarnings.add(
-                        WarningCode.SECRET_RESTORED,
-                        "Rolling back " + file + " restores the earlier " + secret + ", because the same write changed "
-                                + key + ".");
-                return true;
-            }
-        }
-        return false;
+    private boolean hasPlainKeys(Step step) {
+        return byWrite.getOrDefault(step.revision, List.of()).stream()
+                .anyMatch(part -> plainKeys.computeIfAbsent(part, Step::hasPlainKeys));
     }
 
     /** Returns an earlier release with the secrets that it keeps; see {@link RotatedSecrets#kept}. */

@@ -19,7 +19,7 @@ public final class ReleaseChain {
 
     /**
      * Returns the releases of the writes that took effect after one, newest first. Returns nothing if they are too many, or if the way leads
-     * through a deletion, a pruned release or one from below compatibility level 6, whose parent may be another than it replaced.
+     * through a deletion, a pruned release or one that stores no tuned values, whose parent may be another than it replaced.
      */
     public static Optional<List<Long>> listSince(FileSnapshot snapshot, long release) {
         Map<Long, Long> promoted = snapshot.view().range(Promotion.all(snapshot.file())).stream()

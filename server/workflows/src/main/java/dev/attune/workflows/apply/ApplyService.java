@@ -272,7 +272,7 @@ public final class ApplyService {
         dryRun.releaseAll(request.changes());
         List<Operation> writes = dryRun.listWrites();
         long revision = Math.max(1, level.minRevision());
-        DryRunVote vote = rules.delivery().strategyAt(store.compatibilityLevel()) == WriteStrategy.IMMEDIATE
+        DryRunVote vote = rules.delivery().strategyOrDefault() == WriteStrategy.IMMEDIATE
                 ? DryRunVote.unchecked("the environment's strategy is immediate")
                         .warnOfTunedValues(declared, writes, revision)
                 : dryRuns.vote(source.environment(), writes, revision);
@@ -322,9 +322,6 @@ public final class ApplyService {
             preparer.endProtection(each);
             if (each.changesOnlyCiphers())
                 write(each.planOwnership(source, caller, null).stream().toList());
-            // A change declares its values when it is released.
-            if (!each.needsRelease() || submitted.result().state().equals(ChangeState.RELEASED.name()))
-                declared.recordDeployment(each.file(), FilePreparer.decode(each.desired()), level);
         }
         return submitted;
     }
@@ -342,7 +339,7 @@ public final class ApplyService {
                             + " (expected: wait until it has ended)");
     }
 
-    /** Ends the rollouts without which these files were planned. An earlier version of the CLI does not stop them itself. */
+    /** Ends the rollouts without which these files were planned. */
     private static void endRollouts(Principal caller, SourceRollouts rollouts, List<PreparedFile> files) {
         rollouts.listObsolete().forEach(number -> rollouts.stop(caller, number));
         files.stream()

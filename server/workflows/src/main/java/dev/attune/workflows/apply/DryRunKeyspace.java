@@ -4,13 +4,11 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.config.resolve.ExpansionLimit;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -111,16 +109,6 @@ final class DryRunKeyspace implements Keyspace {
         if (range.isSingleKey()) return written.subMap(range.start(), true, range.start(), true);
         if (range.isUnbounded()) return written.tailMap(range.start());
         return range.start().compareTo(range.end()) < 0 ? written.subMap(range.start(), range.end()) : new TreeMap<>();
-    }
-
-    @Override
-    public CompatibilityLevel compatibilityLevel() {
-        return store.compatibilityLevel();
-    }
-
-    @Override
-    public CompletableFuture<Void> checkFeature(ClusterFeature feature) {
-        return store.checkFeature(feature);
     }
 
     @Override

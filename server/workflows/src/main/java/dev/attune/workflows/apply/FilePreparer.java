@@ -17,7 +17,6 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.StoredRelease;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
@@ -334,7 +333,7 @@ final class FilePreparer {
         }
         Resolved resolved = resolve(desired, stored, format, matcher);
         Bytes rest = subtractRollouts(stored, format, resolved.content, matcher).orElse(null);
-        if (tuning.areStoredInReleases() && !listAdopted(desired, file).isEmpty()) {
+        if (!listAdopted(desired, file).isEmpty()) {
             if (rest == null) rest = current;
         } else if (rest == null || (stored.hasFormat(format) && rest.equals(current))) {
             // A current release whose instances have not confirmed it can still be rolled back.
@@ -361,7 +360,7 @@ final class FilePreparer {
     private PreparedFile.Effects findEffects(PreparedFile file, Format format, SecretTransfer transfer) {
         List<CodedWarning> warnings = new ArrayList<>();
         if (file.desired().origin() != null) warnings.addAll(checkProtection(file, format));
-        if (tuning.areStoredInReleases() && !file.declares().isEmpty())
+        if (!file.declares().isEmpty())
             warnings.add(WarningCode.TUNED_VALUE.with(
                     "a tuned value becomes the declared value: " + String.join(", ", file.declares())));
         transfer.describeUnset().map(WarningCode.SECRET_EMPTY::with).ifPresent(warnings::add);
@@ -374,11 +373,10 @@ final class FilePreparer {
     private List<CodedWarning> checkProtection(PreparedFile file, Format format) {
         Bytes current = file.base() == 0 ? null : file.current();
         Bytes next = file.state() == DriftState.DELETED ? null : file.content();
-        SecretMatcher matcher = file.secrets();
         return protection.check(
-                new EditProtection.Candidate(file.file(), format, current, next, matcher.toAliases(), file.declares()),
-                ApiValues.orEmpty(file.desired().undoEmergency()),
-                matcher.supplied().isEmpty() ? null : matcher::reuse);
+                new EditProtection.Candidate(
+                        file.file(), format, current, next, file.secrets().toAliases(), file.declares()),
+                ApiValues.orEmpty(file.desired().undoEmergency()));
     }
 
     private static Bytes toText(Optional<StoredRelease> release) {
@@ -421,8 +419,7 @@ final class FilePreparer {
 
     /** The server may hold the only copy of a secret, and a source that has never had it would delete it with any change. A file without an origin is only being validated. */
     private void requireSecretsKept(DesiredFile desired, StoredRelease current, Document next) {
-        if (!reads.compatibilityLevel().enables(CompatibilityLevel.Behavior.SECRETS_NAMED)
-                || desired.origin() == null
+        if (desired.origin() == null
                 || !SecretSyntax.mayHaveEncrypted(current.release().text())) return;
         for (String key : new SecretComparison(current.parse(next.file(), NodeLimits.parsing()), next).findMissing())
             if (!ApiValues.orEmpty(desired.deleteSecrets()).contains(key))

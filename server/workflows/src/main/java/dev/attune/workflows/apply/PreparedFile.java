@@ -248,22 +248,6 @@ record PreparedFile(
 
     /** Returns the diff's two sides with masked secrets, unless they are binary or {@code withContents} is false. */
     FileDrift toDrift(boolean withContents, Consumer<CodedWarning> coded) {
-        // Below level 6, there is nothing to release, but the file must be submitted for the value to be recorded.
-        if (!declares.isEmpty() && !needsRelease()) {
-            CodedWarning adoption = WarningCode.TUNED_VALUE.with("a tuned value becomes the declared value");
-            coded.accept(adoption);
-            return new FileDrift(
-                    desired.path(),
-                    DriftState.SAME.name(),
-                    base,
-                    true,
-                    source,
-                    null,
-                    null,
-                    adoption.message(),
-                    null,
-                    null);
-        }
         Optional<CodedWarning> ofSecrets = warnOfSecrets();
         ofSecrets.ifPresent(coded);
         listWarnings().forEach(coded);

@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the next leader needs to continue an application's bake time. The names are stored, and earlier versions ignore the key.
+ * What the next leader needs to continue an application's bake time. The names are stored.
  *
  * @param writes the revisions of the writes and tuning steps that are compared with the reference, some of which may have ended; none if it
  *     was stored in advance

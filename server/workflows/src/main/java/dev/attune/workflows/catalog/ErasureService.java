@@ -6,7 +6,6 @@ import dev.attune.access.Principal;
 import dev.attune.api.catalog.ErasureSummary;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.resolve.References;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.audit.Audit;
@@ -73,10 +72,6 @@ public final class ErasureService {
         boolean known = view.get(CatalogEntry.key(environment, application))
                 .or(() -> view.get(ErasedName.key(environment, application)))
                 .isPresent();
-        if (!store.compatibilityLevel().enables(CompatibilityLevel.Behavior.NAMES_ERASABLE))
-            throw new AttuneException(
-                    ErrorCode.FAILED_PRECONDITION,
-                    "Erasing needs compatibility level 6 (expected: attune cluster level 6)");
         if (new CatalogReader(store).exists(environment, application, view.level()))
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,

@@ -2,12 +2,9 @@ package dev.attune.workflows.history;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
-import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.FilePlanner;
-import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -32,14 +29,12 @@ final class LastWriteResolver {
     private final WriteFinder finder;
     private final Principal caller;
     private final Coordinate file;
-    private final CompatibilityLevel level;
 
-    LastWriteResolver(StoreView view, WriteFinder finder, Principal caller, Coordinate file, CompatibilityLevel level) {
+    LastWriteResolver(StoreView view, WriteFinder finder, Principal caller, Coordinate file) {
         this.view = view;
         this.finder = finder;
         this.caller = caller;
         this.file = file;
-        this.level = level;
     }
 
     UndoTarget resolve() {
@@ -64,10 +59,10 @@ final class LastWriteResolver {
 
         Set<String> others = listApplications(target);
         others.remove(file.application());
-        if (write.isRollback(view)) object("was a rollback, so the file is already rolled back", write);
-        else if (isLastAFailure(each -> !each.isRollback(view))) object("was refused, and changed nothing", write);
-        else if (!others.isEmpty()) object("also changed " + join(others), write);
-        else if (emptiesOwn) object(describeEmptying(Set.of(file.application())), write);
+        if (write.isRollback(view)) throw refuse("was a rollback, so the file is already rolled back", write);
+        if (isLastAFailure(each -> !each.isRollback(view))) throw refuse("was refused, and changed nothing", write);
+        if (!others.isEmpty()) throw refuse("also changed " + join(others), write);
+        if (emptiesOwn) throw refuse(describeEmptying(Set.of(file.application())), write);
         return target;
     }
 
@@ -103,15 +98,6 @@ final class LastWriteResolver {
 
     private static String join(Set<String> applications) {
         return Excerpts.truncate(String.join(", ", applications), NAMES_LENGTH_MAX);
-    }
-
-    /** Refuses from level 6 on, and warns below it. */
-    private void object(String finding, AuditedWrite write) {
-        if (level.enables(CompatibilityLevel.Behavior.CAREFUL_FILE_ROLLBACK)) throw refuse(finding, write);
-        RequestWarnings.add(
-                WarningCode.WIDE_ROLLBACK,
-                "The last write of " + file + " " + finding
-                        + ". From compatibility level 6, this rollback needs --write " + write.revision() + ".");
     }
 
     private AttuneException refuse(String finding, AuditedWrite write) {

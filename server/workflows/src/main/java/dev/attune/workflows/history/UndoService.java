@@ -98,7 +98,7 @@ public final class UndoService {
                     caller,
                     environment);
             return write instanceof WriteSelector.LastOfFile last
-                    ? new LastWriteResolver(view, finder, caller, last.file(), store.compatibilityLevel()).resolve()
+                    ? new LastWriteResolver(view, finder, caller, last.file()).resolve()
                     : finder.findAt(((WriteSelector.AtRevision) write).revision());
         });
     }

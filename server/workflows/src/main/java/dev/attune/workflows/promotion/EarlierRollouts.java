@@ -4,7 +4,6 @@ import dev.attune.access.Principal;
 import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.layers.KeySet;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -14,7 +13,6 @@ import dev.attune.workflows.apply.SourceRollouts;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -24,34 +22,28 @@ final class EarlierRollouts {
     private final SourceRollouts ofSource;
     private final Set<Long> compared = new TreeSet<>();
 
-    /** How the source relates to the keys of a rollout. */
-    enum Agreement {
-        AGREES,
-        OTHER_VALUE,
-        KEY_REMOVED
-    }
-
     /**
      * @param rollouts those of the same selection of files and keys
      * @param ofSource those of any selection from the same environment. They can be stopped, but are not waited for
+     * @param contradicted selects the rollouts that deliver values which the source does not have
      */
     EarlierRollouts(
             SourceRollouts rollouts,
             SourceRollouts ofSource,
-            CompatibilityLevel level,
             Predicate<Coordinate> permitted,
-            Function<FileRollout, Agreement> compare) {
+            Predicate<FileRollout> contradicted) {
         this.rollouts = rollouts;
         this.ofSource = ofSource;
-        boolean follows = level.enables(CompatibilityLevel.Behavior.PROMOTION_FOLLOWS_SOURCE);
         listOwn(rollouts, permitted).forEach(each -> {
             compared.add(each.number());
-            Agreement found = compare.apply(each);
-            if (found != Agreement.AGREES) stopOrWarn(each, follows || found == Agreement.OTHER_VALUE);
+            if (contradicted.test(each)) rollouts.markObsolete(each.number());
         });
         listOwn(ofSource, permitted)
-                .filter(each -> !rollouts.isOwn(each.number()) && isContradicted(each, compare))
-                .forEach(each -> stopOrWarn(each, follows));
+                .filter(each -> !rollouts.isOwn(each.number()) && isContradicted(each, contradicted))
+                .forEach(each -> {
+                    compared.add(each.number());
+                    rollouts.markObsolete(each.number());
+                });
     }
 
     private static Stream<FileRollout> listOwn(SourceRollouts rollouts, Predicate<Coordinate> permitted) {
@@ -62,28 +54,15 @@ final class EarlierRollouts {
     }
 
     /** The rollout of another selection must not fail this promotion. */
-    private static boolean isContradicted(FileRollout rollout, Function<FileRollout, Agreement> compare) {
+    private static boolean isContradicted(FileRollout rollout, Predicate<FileRollout> contradicted) {
         try {
-            return compare.apply(rollout) != Agreement.AGREES;
+            return contradicted.test(rollout);
         } catch (AttuneException e) {
             if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;
             RequestWarnings.add(
                     WarningCode.NOT_CHECKED,
                     "Rollout " + rollout.number() + " was not compared with the source: " + e.getMessage());
             return false;
-        }
-    }
-
-    private void stopOrWarn(FileRollout rollout, boolean stops) {
-        if (stops) {
-            compared.add(rollout.number());
-            rollouts.markObsolete(rollout.number());
-        } else {
-            RequestWarnings.add(
-                    WarningCode.ROLLOUT_OBSOLETE,
-                    "Rollout " + rollout.number()
-                            + " delivers values that the source does not have. To stop it, run: attune rollout abort "
-                            + rollout.file().environment() + " " + rollout.number());
         }
     }
 

@@ -20,8 +20,6 @@ import dev.attune.config.layers.KeySet;
 import dev.attune.config.promotion.DifferenceKind;
 import dev.attune.config.promotion.KeyDifference;
 import dev.attune.config.promotion.KeyPromotion;
-import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
@@ -222,7 +220,6 @@ final class FileComparison {
             boolean namesFile,
             boolean copySecrets,
             Function<EditProtection.Candidate, List<CodedWarning>> protection,
-            CompatibilityLevel level,
             KeySet rollingOut) {}
 
     /** Plans the promotion of the keys that the selection matches, or of all keys if it has no patterns. */
@@ -241,22 +238,20 @@ final class FileComparison {
             else skipped.add(each);
         }
         return createPlan(
-                copied.isEmpty() ? null : copyKeys(promotion, copied, selection.level),
+                copied.isEmpty() ? null : copyKeys(promotion, copied),
                 describeKeys(copied),
                 describeKeys(skipped),
                 selection);
     }
 
-    private Document copyKeys(KeyPromotion promotion, List<KeyDifference> keys, CompatibilityLevel level) {
-        boolean inOrder = level.enables(Behavior.PROMOTION_FOLLOWS_SOURCE);
-        Document result = inOrder ? promotion.applyInOrder(keys) : promotion.apply(keys);
+    private Document copyKeys(KeyPromotion promotion, List<KeyDifference> keys) {
+        Document result = promotion.applyInOrder(keys);
         promotion.listMisplaced(keys, result).stream()
                 .findFirst()
                 .ifPresent(key -> RequestWarnings.add(
                         WarningCode.KEY_ORDER,
                         target.file() + ": the new key " + key
-                                + " comes later than in the source. If the order matters, edit the file."
-                                + (inOrder ? "" : " From compatibility level 6, a new key keeps its position.")));
+                                + " comes later than in the source. If the order matters, edit the file."));
         return result;
     }
 
@@ -284,21 +279,17 @@ final class FileComparison {
     }
 
     private static boolean isCopiedUnnamed(KeyPromotion promotion, KeyDifference difference, Selection selection) {
-        if (isSecret(difference.target()) && selection.level.enables(Behavior.PROMOTION_KEEPS_SECRETS)) return false;
+        if (isSecret(difference.target())) return false;
         // Without its value, the secret would only empty the key of the target.
         if (isSecret(difference.source()) && difference.target() != null && !selection.copySecrets) return false;
         if (difference.kind() != DifferenceKind.TARGET_ONLY) return difference.kind() != DifferenceKind.NOT_COMPARED;
-        return selection.prune
-                || promotion.isInSurplusElement(difference)
-                || (selection.level.enables(Behavior.PROMOTION_COPIES_WHOLE) && promotion.isInSharedUnit(difference));
+        return selection.prune || promotion.isInSurplusElement(difference) || promotion.isInSharedUnit(difference);
     }
 
     private Plan planWholeFile(Selection selection) {
         boolean targetHasSecrets = to != null && !Secrets.tokens(to.text()).isEmpty();
         boolean keepsSecrets = (kind() == DifferenceKind.NOT_COMPARED && selection.copySecrets)
-                || (targetHasSecrets
-                        && !selection.namesFile
-                        && selection.level.enables(Behavior.PROMOTION_KEEPS_SECRETS));
+                || (targetHasSecrets && !selection.namesFile);
         if (from == null || !selection.keys.patterns().isEmpty() || isEnvironmentSpecific() || keepsSecrets)
             return skipFile(keepsSecrets, selection);
         if (targetHasSecrets && Secrets.tokens(from.text()).isEmpty())
@@ -329,8 +320,7 @@ final class FileComparison {
         if (promotion == null
                 && transfer.content().equals(current)
                 && !content.bytes().equals(current)) return skipFile(true, selection);
-        FileEdit.PutEncrypted put =
-                encryptForTarget(content.format(), transfer.content(), planSettings(content, selection));
+        FileEdit.PutEncrypted put = encryptForTarget(content.format(), transfer.content(), planSettings(content));
         SecretAliases aliases = new SecretAliases(
                 put.suppliedSecrets(),
                 each -> Secrets.isMasked(target.file(), each, permissions)
@@ -373,11 +363,9 @@ final class FileComparison {
     }
 
     /** A new file gets the settings of the source, or at least its format. Returns null if the target's settings stay. */
-    private @Nullable SettingsEdit planSettings(Document content, Selection selection) {
+    private @Nullable SettingsEdit planSettings(Document content) {
         FileSettings before = target.settings();
-        boolean copied = to == null
-                && before.equals(FileSettings.NONE)
-                && selection.level.enables(Behavior.PROMOTION_COPIES_WHOLE);
+        boolean copied = to == null && before.equals(FileSettings.NONE);
         FileSettings after = copied ? source.settings().withFormat("") : before;
         if (content.format() != after.formatOf(target.file().file()))
             after = after.withFormat(content.format().word());

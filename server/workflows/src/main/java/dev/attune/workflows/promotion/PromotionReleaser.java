@@ -11,7 +11,6 @@ import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.record.Records;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.http.WriteQueuedException;
 import dev.attune.model.AttuneException;
@@ -102,9 +101,8 @@ final class PromotionReleaser {
                         .toList());
     }
 
-    private boolean mayReleaseApproved(Principal caller, PromotionPlan plan) {
-        return store.compatibilityLevel().enables(CompatibilityLevel.Behavior.PROMOTION_RELEASES_APPROVED)
-                && plan.puts().stream().allMatch(put -> caller.rights().allows(Verb.RELEASE, put.file()));
+    private static boolean mayReleaseApproved(Principal caller, PromotionPlan plan) {
+        return plan.puts().stream().allMatch(put -> caller.rights().allows(Verb.RELEASE, put.file()));
     }
 
     /**

@@ -17,7 +17,6 @@ import dev.attune.config.format.KeyPatterns;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.promotion.DifferenceKind;
 import dev.attune.config.release.StoredRelease;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.Json;
 import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.MemoryBudget;
@@ -49,7 +48,6 @@ import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.workflows.apply.FileRollout;
 import dev.attune.workflows.apply.SourceRollouts;
-import dev.attune.workflows.promotion.EarlierRollouts.Agreement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -132,16 +130,19 @@ public final class PromotionService {
         EarlierRollouts earlier = new EarlierRollouts(
                 new SourceRollouts(store, rollouts, environment, PromotionReleaser.trackingKey(scope, request, "")),
                 new SourceRollouts(store, rollouts, environment, PromotionReleaser.sourceKey(scope, "")),
-                store.compatibilityLevel(),
                 file -> !"draft".equals(request.mode()) && mayPromote(caller, scope, file),
-                rollout -> compareWith(caller, scope, request, rollout));
+                rollout -> isContradicted(caller, scope, request, rollout));
         if (releases(request)) earlier.stopObsolete(caller);
         EditProtection protection =
                 new EditProtection(store, environment, ReadLevel.LINEARIZABLE, caller.rights(), readIntent(request));
         PromotionPlan plan = plan(
                 caller, scope, request, write -> protection.check(write, orEmpty(request.undoEmergency())), earlier);
         if ("dry-run".equals(request.mode())) return execute(caller, plan, request);
-        forEachSource(caller, scope, protection.listFiles(), protection::settleValues);
+        forEachSource(
+                caller,
+                scope,
+                protection.listFiles(),
+                source -> protection.settleEmergencies(source.file(), source.format(), source.next()));
         Delivered<PromoteResponse> response = execute(caller, plan, request);
         forEachSource(caller, scope, protection.listStoppedFiles(), protection::settleEdits);
         return response;
@@ -184,24 +185,23 @@ public final class PromotionService {
     }
 
     /** Returns whether a promotion onto the content of a rollout would change one of the rollout's keys, or its source lacks one. */
-    private Agreement compareWith(Principal caller, PromotionScope scope, PromoteRequest request, FileRollout rollout) {
+    private boolean isContradicted(
+            Principal caller, PromotionScope scope, PromoteRequest request, FileRollout rollout) {
         Coordinate file = rollout.file();
         FileView source = reader.findCurrent(caller, scope.toSource(file)).orElse(null);
         StoredRelease delivered = rollout.after();
-        if (source == null || delivered == null) return Agreement.AGREES;
+        if (source == null || delivered == null) return false;
         FileComparison comparison = new FileComparison(
                 reader.readRelease(
                         caller, scope.toSource(file), source.release().number()),
                 reader.readRelease(caller, file, delivered.release().number()),
                 secrets,
                 caller.rights());
-        if (comparison.kind() == DifferenceKind.EQUAL) return Agreement.AGREES;
+        if (comparison.kind() == DifferenceKind.EQUAL) return false;
         FileEdit.PutEncrypted put = planFile(comparison, file, select(request, write -> List.of(), KeySet.NONE))
                 .put();
-        if (put != null && !rollout.agreesWith(source.format(), put.content())) return Agreement.OTHER_VALUE;
-        return comparison.lacksAny(rollout.findKeys(), new KeyPatterns(orEmpty(request.keys())))
-                ? Agreement.KEY_REMOVED
-                : Agreement.AGREES;
+        if (put != null && !rollout.agreesWith(source.format(), put.content())) return true;
+        return comparison.lacksAny(rollout.findKeys(), new KeyPatterns(orEmpty(request.keys())));
     }
 
     private PromotionPlan plan(
@@ -273,18 +273,16 @@ public final class PromotionService {
         return plan;
     }
 
-    private FileComparison.Selection select(
+    private static FileComparison.Selection select(
             PromoteRequest request,
             Function<EditProtection.Candidate, List<CodedWarning>> protection,
             KeySet rollingOut) {
-        CompatibilityLevel level = store.compatibilityLevel();
         return new FileComparison.Selection(
                 new KeyPatterns(orEmpty(request.keys())),
                 Boolean.TRUE.equals(request.prune()),
                 !orEmpty(request.file()).isEmpty(),
-                Boolean.TRUE.equals(request.copySecrets()) || !level.enables(CompatibilityLevel.Behavior.SECRETS_STAY),
+                Boolean.TRUE.equals(request.copySecrets()),
                 protection,
-                level,
                 rollingOut);
     }
 
@@ -296,9 +294,7 @@ public final class PromotionService {
 
     /** A release can be current although its instances reject it, for example if none of them voted in time. */
     private void requireAccepted(Principal caller, FilePairReader.Side source, PromoteRequest request) {
-        if (!store.compatibilityLevel().enables(CompatibilityLevel.Behavior.CHECKED_DELIVERY)
-                || (request.rollout() != null
-                        && "immediate".equals(request.rollout().strategy()))) return;
+        if (request.rollout() != null && "immediate".equals(request.rollout().strategy())) return;
         files.findRejection(caller, source.file(), source.release()).ifPresent(reason -> {
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,

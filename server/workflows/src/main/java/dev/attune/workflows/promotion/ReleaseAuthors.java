@@ -6,7 +6,6 @@ import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.StoredRelease;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.KeyValue;
@@ -40,12 +39,10 @@ final class ReleaseAuthors {
     private final Set<String> readChanges = new HashSet<>();
     private final Map<String, List<String>> authorsByRelease = new HashMap<>();
     private final List<String> gaps = new ArrayList<>();
-    private long olderBytesLeft;
+    private long olderBytesLeft = OLDER_BYTES_MAX;
 
     ReleaseAuthors(KeyspaceClient store) {
         this.store = store;
-        this.olderBytesLeft =
-                store.compatibilityLevel().enables(CompatibilityLevel.Behavior.ALL_AUTHORS_COUNT) ? OLDER_BYTES_MAX : 0;
     }
 
     /** Returns the current release, and the earlier ones that gave these keys their present values. */

@@ -43,7 +43,6 @@ final class AttuneCliTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private final Map<String, String> environment = new HashMap<>();
 
-    private volatile int level = 4;
     private volatile boolean recordsNameLookups;
 
     @TempDir
@@ -166,7 +165,7 @@ final class AttuneCliTest {
                         "POST /api/v1/envs/prod/apps/orders/files/app.yaml/gray/canary/promote?cluster=default",
                         "POST /api/v1/envs/prod/changes/c1/submit",
                         "POST /api/v1/envs/prod/changes/c1/rollback?message=why",
-                        "GET /api/v1/envs/prod/apps/orders/effective?cluster=default&dataCentre=&instance=anonymous"
+                        "GET /api/v1/envs/prod/apps/orders/effective?cluster=default&dataCenter=&instance=anonymous"
                                 + "&ip=&labels=zone%3Da&secrets=mask",
                         "GET /api/v1/envs/prod/settings",
                         "PUT /api/v1/envs/prod/settings");
@@ -227,16 +226,14 @@ final class AttuneCliTest {
         assertThat(run("", "set", "e/a/f.yaml", "m[a=b].c=")).isZero();
         assertThat(run("", "set", "e/a/f.yaml", "a=b", "1")).isZero();
         assertThat(run("", "set", "e/a/f.yaml", "a=1", "b=2")).isEqualTo(ExitCode.USAGE.number());
-        level = 2;
-        assertThat(run("", "set", "e/a/f.yaml", "a=1", "b=2")).isZero();
 
         assertThat(seen.stream().map(each -> each.call().replaceAll(".*/keys/|\\?.*", "") + " " + each.body()))
-                .containsExactly("url http://x?a=b", "m%5Ba%3Db%5D.c ", "a%3Db 1", "a%3D1 b=2");
-        assertThat(err()).contains("warning: set takes one KEY=VALUE");
+                .containsExactly("url http://x?a=b", "m%5Ba%3Db%5D.c ", "a%3Db 1");
+        assertThat(err()).contains("set takes one KEY=VALUE");
     }
 
     @Test
-    void textBelowLevel3_staysAsScriptsKnowIt() {
+    void textInAPipe_hasWordsAndTables() {
         answer(200, "{\"id\":\"c1\",\"state\":\"REVIEW\",\"approvals\":2}");
         run("", "change", "submit", "prod", "c1");
         run("", "environment", "settings", "prod");
@@ -244,12 +241,6 @@ final class AttuneCliTest {
                 .contains("change c1 is pending approval")
                 .containsPattern("approvals +2\n")
                 .containsPattern("strategy +checked\n");
-
-        out.reset();
-        level = 2;
-        run("", "change", "submit", "prod", "c1");
-        run("", "environment", "settings", "prod");
-        assertThat(out()).contains("change c1 is REVIEW", "\"approvals\" : 2");
     }
 
     @Test
@@ -459,17 +450,11 @@ final class AttuneCliTest {
     }
 
     @Test
-    void doctor_diagnosesTheMembersOfAVersionWithoutAListOfProblems() {
-        replace(exchange -> {
-            if (exchange.getRequestURI().getPath().endsWith("/members"))
-                reply(exchange, 200, "{\"members\": [{\"id\": \"n2\"}]}");
-            else reply(exchange, 404, "{\"code\": \"NOT_FOUND\"}");
-        });
-        environment.put("ATTUNE_ENDPOINTS", url());
+    void doctor_failsIfTheTokenMayNotSeeTheNodes() {
+        answer(200, "{\"includesNodes\": false, \"problems\": []}");
 
-        assertThat(run("", "cluster", "doctor")).isEqualTo(1);
-        assertThat(out()).contains("n2 does not answer");
-        assertThat(err()).contains("only the nodes were checked");
+        assertThat(run("", "cluster", "doctor")).isEqualTo(ExitCode.DENIED.number());
+        assertThat(out()).isEmpty();
     }
 
     @Test
@@ -640,9 +625,7 @@ final class AttuneCliTest {
                 exchange.getRequestHeaders().forEach((name, values) -> headers.put(name, values.get(0)));
                 String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
                 String call = exchange.getRequestMethod() + " " + exchange.getRequestURI();
-                if (call.equals("GET /api/v1/cluster/level")) {
-                    reply(exchange, 200, "{\"level\":" + level + "}");
-                } else if (call.matches("GET /api/v1/envs(/[^/]+/apps/[^/]+)?") && !recordsNameLookups) {
+                if (call.matches("GET /api/v1/envs(/[^/]+/apps/[^/]+)?") && !recordsNameLookups) {
                     reply(exchange, 200, "{}");
                 } else {
                     seen.add(new Seen(call, body, headers));

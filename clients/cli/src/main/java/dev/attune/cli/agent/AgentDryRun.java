@@ -38,7 +38,7 @@ final class AgentDryRun {
         skipped = "";
         try {
             DirectoryPlan plan = directory.plan(renderer.render(change.after()).files());
-            if (plan.lockout() != null && directory.refusesLockouts()) return Optional.of(plan.lockout());
+            if (plan.lockout() != null) return Optional.of(plan.lockout());
             if (!checker.hasCommand() || plan.changed().isEmpty()) return Optional.empty();
             if (commandAllowed) return runCommand(plan);
             skipped = "the files were rendered, but the check command needs the agent's --check-dry-runs";

@@ -115,7 +115,7 @@ public final class FileAgent implements ConfigParticipant {
     }
 
     private Optional<String> check(DirectoryPlan plan) throws IOException {
-        if (plan.lockout() != null && directory.refusesLockouts()) return Optional.of(plan.lockout());
+        if (plan.lockout() != null) return Optional.of(plan.lockout());
         Optional<String> failure = checker.checkBeforeSwitch(plan);
         abstention = failure.isPresent() && checker.isHostBroken(plan.changed()) ? ProgramEffect.BROKEN : null;
         // The check after the switch then decides whether the files stay.

@@ -6,7 +6,6 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.template.JsonRenderer;
 import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.AttuneException;
@@ -27,7 +26,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -39,7 +37,6 @@ public final class FileRenderer {
     private final List<String> order;
     private final List<FilePattern> excluded;
     private final @Nullable String jsonFile;
-    private final Supplier<CompatibilityLevel> level;
 
     /**
      * Creates a renderer.
@@ -48,13 +45,7 @@ public final class FileRenderer {
      * @param excluded the files that only provide keys
      * @param jsonFile the name for the merged keys; null for no such file
      */
-    public FileRenderer(
-            InstanceSpec instance,
-            List<String> order,
-            List<String> excluded,
-            @Nullable String jsonFile,
-            Supplier<CompatibilityLevel> level) {
-        this.level = level;
+    public FileRenderer(InstanceSpec instance, List<String> order, List<String> excluded, @Nullable String jsonFile) {
         this.instance = instance;
         this.order = List.copyOf(order);
         this.excluded = excluded.stream()
@@ -97,8 +88,7 @@ public final class FileRenderer {
                         jsonFile + ": the application has a file of this name (expected: another name for --json)");
             Map<String, String> values = keys.values();
             readByFile.put(jsonFile, values.keySet());
-            boolean asWritten = level.get().enables(CompatibilityLevel.Behavior.JSON_AS_WRITTEN);
-            Bytes json = Bytes.utf8(JsonRenderer.render(values, keys.parse(), asWritten));
+            Bytes json = Bytes.utf8(JsonRenderer.render(values, keys.parse()));
             boolean secret = !values.equals(keys.maskedValues());
             files.put(jsonFile, new RenderedFile(json, secret, sources.get(0).file()));
         }
@@ -162,10 +152,7 @@ public final class FileRenderer {
     private static boolean hasSecret(FileContent file) {
         if (file.layers().isEmpty()) return false;
         FileLayer own = file.layers().get(0);
-        if (own.replaced().keySet().stream().anyMatch(piece -> piece.startsWith(SecretSyntax.ENCRYPTED_START)))
-            return true;
-        // An older node does not list a long secret, such as a TLS key, among the replacements.
-        return !Format.of(file.file()).hasKeys() && file.keys() == null && MaskedSecrets.mayHaveSecrets(file);
+        return own.replaced().keySet().stream().anyMatch(piece -> piece.startsWith(SecretSyntax.ENCRYPTED_START));
     }
 
     /** Replaces secrets and references to other files, quoted as the format requires. Placeholders are the program's. */

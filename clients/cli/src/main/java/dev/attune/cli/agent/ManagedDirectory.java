@@ -64,7 +64,6 @@ public final class ManagedDirectory implements AutoCloseable {
         try {
             if (lock.tryLock() == null)
                 throw new IOException(directory + " is managed by another attune agent for " + application);
-            LinkConversion.run(this.directory, state.resolve(MANIFEST), unverified);
             fileSwitch.undo();
             managed = DiskOperations.readLines(state.resolve(MANIFEST));
         } catch (IOException e) {
@@ -89,11 +88,6 @@ public final class ManagedDirectory implements AutoCloseable {
 
     boolean isPaused() {
         return exists(pauseFile());
-    }
-
-    /** Returns whether a plan with a {@linkplain DirectoryPlan#lockout lockout} must be rejected. */
-    boolean refusesLockouts() {
-        return rules.refusesLockouts();
     }
 
     /** Returns whether an agent has written files of this application here. */

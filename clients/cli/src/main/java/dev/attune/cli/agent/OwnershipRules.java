@@ -1,7 +1,6 @@
 package dev.attune.cli.agent;
 
 import dev.attune.cli.agent.FileOwnership.Owner;
-import dev.attune.config.settings.CompatibilityLevel;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the mode and owner of a file: as the options say, else as the existing file has them. */
@@ -27,16 +25,13 @@ public final class OwnershipRules {
 
     private final FileRules<Set<PosixFilePermission>> modes;
     private final FileRules<Owner> owners;
-    private final Supplier<CompatibilityLevel> level;
 
     /** Parses the options. {@code mode} and {@code owner} are null if they were not given. */
     public OwnershipRules(
             @Nullable String mode,
             Map<String, String> fileModes,
             @Nullable String owner,
-            Map<String, String> fileOwners,
-            Supplier<CompatibilityLevel> level) {
-        this.level = level;
+            Map<String, String> fileOwners) {
         modes = new FileRules<>("mode", mode, fileModes, OwnershipRules::parseMode);
         owners = new FileRules<>("owner", owner, fileOwners, OwnershipRules::parseOwner);
     }
@@ -96,10 +91,6 @@ public final class OwnershipRules {
         return Optional.of(name + " has a secret, so only its owner and group may read it, which can lock the program"
                 + " out. Start the agent with --file-owner '" + name
                 + "=:GROUP' and the program's group, or with --preset");
-    }
-
-    boolean refusesLockouts() {
-        return level.get().enables(CompatibilityLevel.Behavior.SECRETS_NEED_OWNER);
     }
 
     private static boolean isPublic(Set<PosixFilePermission> mode) {

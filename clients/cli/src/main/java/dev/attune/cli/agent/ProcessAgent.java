@@ -7,7 +7,6 @@ import dev.attune.cli.process.VariableNames;
 import dev.attune.cli.process.VariableSources;
 import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigParticipant;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.KeyStatus;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +33,6 @@ public final class ProcessAgent implements ConfigParticipant {
     private final SupervisedProcess program;
     private final Settings settings;
     private final List<String> files;
-    private final Supplier<CompatibilityLevel> level;
     private final Consumer<String> log;
     private final ChangeOutcome outcome = new ChangeOutcome();
     private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
@@ -74,14 +71,8 @@ public final class ProcessAgent implements ConfigParticipant {
     }
 
     /** @param files the files that were selected, in order of precedence; empty for all */
-    public ProcessAgent(
-            SupervisedProcess program,
-            List<String> files,
-            Supplier<CompatibilityLevel> level,
-            Settings settings,
-            Consumer<String> log) {
+    public ProcessAgent(SupervisedProcess program, List<String> files, Settings settings, Consumer<String> log) {
         this.files = List.copyOf(files);
-        this.level = level;
         this.program = program;
         this.settings = settings;
         this.log = log;
@@ -110,7 +101,7 @@ public final class ProcessAgent implements ConfigParticipant {
 
     @Override
     public Optional<String> prepare(ConfigChange change) {
-        VariableSources sources = VariableSources.of(change.after(), files, level);
+        VariableSources sources = VariableSources.of(change.after(), files);
         Map<String, String> variables =
                 ProcessVariables.of(sources, settings.prefix).values();
         Optional<String> unusable = sources.masked().or(() -> findBrokenDotenv(change, sources));
@@ -125,16 +116,15 @@ public final class ProcessAgent implements ConfigParticipant {
     /** A restart must not drop the variables of a file that was valid before. */
     private Optional<String> findBrokenDotenv(ConfigChange change, VariableSources sources) {
         return sources.unreadable().stream()
-                .filter(file -> VariableSources.of(change.before(), files, level)
-                        .dotenv()
-                        .containsKey(file))
+                .filter(file ->
+                        VariableSources.of(change.before(), files).dotenv().containsKey(file))
                 .findFirst()
                 .map(VariableSources::describeUnreadable);
     }
 
     @Override
     public void apply(ConfigChange change) {
-        VariableSources sources = VariableSources.of(change.after(), files, level);
+        VariableSources sources = VariableSources.of(change.after(), files);
         ProcessVariables variables = ProcessVariables.of(sources, settings.prefix);
         sources.warnings().stream().filter(warned::add).forEach(log);
         variables.warnings().stream().filter(warned::add).forEach(log);
@@ -151,7 +141,7 @@ public final class ProcessAgent implements ConfigParticipant {
         }
         if (failure.isPresent()) outcome.failed(change, failure.get());
         else {
-            List<VariableSources> both = List.of(VariableSources.of(change.before(), files, level), sources);
+            List<VariableSources> both = List.of(VariableSources.of(change.before(), files), sources);
             outcome.succeeded(change, name -> statusOf(name, change, both, variables));
         }
     }

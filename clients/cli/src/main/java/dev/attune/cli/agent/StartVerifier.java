@@ -2,7 +2,6 @@ package dev.attune.cli.agent;
 
 import dev.attune.cli.process.ShellCommand;
 import dev.attune.cli.process.SupervisedProcess;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.KeyStatus.Effect;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +30,6 @@ public final class StartVerifier {
     private final ShellCommand health;
     private final Duration timeout;
     private final @Nullable Duration settle;
-    private final Supplier<CompatibilityLevel> level;
 
     /** How ready a process was before it was stopped. */
     record Baseline(boolean healthy, Set<Integer> ports) {}
@@ -43,13 +40,7 @@ public final class StartVerifier {
      * @param timeout how long a process may take to become ready
      * @param settle how long it must then stay up; null for a time that depends on the evidence
      */
-    public StartVerifier(
-            SupervisedProcess program,
-            ShellCommand health,
-            Duration timeout,
-            @Nullable Duration settle,
-            Supplier<CompatibilityLevel> level) {
-        this.level = level;
+    public StartVerifier(SupervisedProcess program, ShellCommand health, Duration timeout, @Nullable Duration settle) {
         this.program = program;
         this.health = health;
         this.timeout = timeout;
@@ -70,15 +61,11 @@ public final class StartVerifier {
 
     /** Waits until a new process is ready and has stayed up. The detail of a success says what was checked. */
     ProgramEffect verify(Process process, Map<String, String> variables, Baseline before) throws InterruptedException {
-        long started = System.nanoTime();
         ProgramEffect ready = awaitReady(process, variables, before);
         if (ready.isFailure()) return ready;
         boolean hasEvidence = !ready.detail().isEmpty();
         Duration uptime = chooseUptime(hasEvidence);
-        // The brief time includes the start, so that the next write of a script still gets its turn.
-        boolean brief = settle == null && uptime.equals(SETTLE_BRIEFLY);
-        if (exitsWithin(process, brief ? uptime.minusNanos(System.nanoTime() - started) : uptime))
-            return describeExit(process);
+        if (exitsWithin(process, uptime)) return describeExit(process);
         String stayed = "stayed up for " + uptime.toSeconds() + " s";
         if (before.healthy) {
             Optional<String> relapse = health.runUntilSuccess(WORKING_DIRECTORY, variables);
@@ -94,7 +81,6 @@ public final class StartVerifier {
 
     private Duration chooseUptime(boolean hasEvidence) {
         if (settle != null) return settle;
-        if (!level.get().enables(CompatibilityLevel.Behavior.EXEC_SETTLES_LONGER)) return SETTLE_BRIEFLY;
         return hasEvidence ? SETTLE_WHEN_READY : SETTLE_WITHOUT_EVIDENCE;
     }
 

@@ -197,7 +197,7 @@ public final class ApiClient {
                 if (failure.code().retry() != ErrorCode.Retry.SAFE) throw failure;
                 // The node is healthy and had queued the request, so that time does not count toward the timeout.
                 String message = String.valueOf(failure.getMessage());
-                if (isQueued(response, message)) {
+                if (response.headers().firstValue(ProtectedWrites.QUEUED_HEADER).isPresent()) {
                     if (!message.equals(awaited))
                         messages.accept(
                                 "waiting: " + SafeText.line(message.substring(0, message.lastIndexOf(')') + 1)));
@@ -234,12 +234,6 @@ public final class ApiClient {
             endpoint = (endpoint + 1) % connection.endpoints().size();
         }
         throw failure;
-    }
-
-    /** Nodes up to 07348159 send only the message. */
-    private static boolean isQueued(HttpResponse<?> response, String message) {
-        return response.headers().firstValue(ProtectedWrites.QUEUED_HEADER).isPresent()
-                || message.startsWith(ProtectedWrites.WAITS);
     }
 
     private void reportWarnings(HttpResponse<InputStream> response) {

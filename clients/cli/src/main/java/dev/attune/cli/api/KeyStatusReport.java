@@ -150,7 +150,7 @@ public final class KeyStatusReport {
         try {
             return Optional.of(request.get());
         } catch (AttuneException e) {
-            // The write has succeeded. The node may be older, or the token may not read its outcome.
+            // The write has succeeded. The token may not read its outcome.
             if (e.code() != ErrorCode.NOT_FOUND && e.code() != ErrorCode.PERMISSION_DENIED)
                 client.warn(WarningCode.NOT_CHECKED.with(
                         "The write succeeded, but whether it needs a restart was not checked: " + e.getMessage()));

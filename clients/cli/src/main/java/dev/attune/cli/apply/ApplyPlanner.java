@@ -18,13 +18,11 @@ import dev.attune.api.apply.SourceUpdate;
 import dev.attune.api.apply.ValidChange;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
-import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.output.Progress;
 import dev.attune.cli.output.Terminal;
 import dev.attune.config.edit.TypoFinder;
 import dev.attune.config.format.Format;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -194,10 +192,7 @@ public final class ApplyPlanner {
         releasing = 0;
         compare(deletions).forEach(this::add);
         emergencies = Set.copyOf(ApiValues.orEmpty(state.emergencies()));
-        boolean omitSecrets = from != null
-                && !from.equals(source.environment())
-                && !copySecrets
-                && new LevelLookup(source::client).enables(CompatibilityLevel.Behavior.SECRETS_STAY);
+        boolean omitSecrets = from != null && !from.equals(source.environment()) && !copySecrets;
         Map<String, ManagedPath> absent = new LinkedHashMap<>();
         state.files().forEach(each -> absent.put(each.path(), each));
         for (PlannedFile each : compare(imported.files().entrySet().stream()
@@ -333,8 +328,7 @@ public final class ApplyPlanner {
                                         .toList())
                                 .toList()));
                 problems.addAll(response.problems());
-                if (response.codedWarnings() != null) warnings.addAll(response.codedWarnings());
-                else ApiValues.orEmpty(response.warnings()).forEach(each -> warnings.add(WarningCode.OTHER.with(each)));
+                warnings.addAll(ApiValues.orEmpty(response.codedWarnings()));
                 conditions.addAll(ApiValues.orEmpty(response.conditions()));
                 for (ValidChange change : response.changes()) {
                     List<PlannedFile> files = change.paths().stream()

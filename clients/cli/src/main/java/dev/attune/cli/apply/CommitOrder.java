@@ -3,11 +3,9 @@ package dev.attune.cli.apply;
 import dev.attune.api.apply.AppliedCommit;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
-import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.repository.CommitAncestry;
 import dev.attune.cli.repository.GitCheckout;
 import dev.attune.cli.repository.GitHistory;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.io.IOException;
@@ -20,8 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param environment the environment variables, for Git's credentials
  */
-public record CommitOrder(
-        SourceClient source, GitCheckout checkout, Map<String, String> environment, boolean allowOlder) {
+public record CommitOrder(GitCheckout checkout, Map<String, String> environment, boolean allowOlder) {
     private static final int ID_LENGTH = 10;
 
     /**
@@ -55,11 +52,10 @@ public record CommitOrder(
     }
 
     /** A branch that ends with the applied commit has no newer one, whatever a shallow clone or a force push hides. */
-    private boolean isLeftBehind(AppliedCommit commit, AppliedCommit last, String newest) {
+    private static boolean isLeftBehind(AppliedCommit commit, AppliedCommit last, String newest) {
         return newest.equals(last.id())
                 && !commit.branch().isEmpty()
-                && commit.branch().equals(last.branch())
-                && new LevelLookup(source::client).isKnownToEnable(CompatibilityLevel.Behavior.CHECKOUTS_KEEP_COMMIT);
+                && commit.branch().equals(last.branch());
     }
 
     private static CodedWarning describeUnknownOrder(String subject, AppliedCommit last, String advice) {
@@ -74,8 +70,6 @@ public record CommitOrder(
     private String requireOlderAllowed(AppliedCommit commit, AppliedCommit last) {
         String finding = name(commit) + " is older than " + name(last) + ", which was applied before";
         if (allowOlder) return finding + ".";
-        if (!new LevelLookup(source::client).enables(CompatibilityLevel.Behavior.OLDER_COMMITS_REFUSED))
-            return finding + ". From compatibility level 5, that needs --allow-older.";
         throw new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
                 "Nothing was applied: " + finding

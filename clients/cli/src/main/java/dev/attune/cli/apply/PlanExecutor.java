@@ -45,7 +45,7 @@ public final class PlanExecutor {
         return execute(plan, message, List.of(), retry);
     }
 
-    /** @param authors who may not approve the changes. A node of an earlier version refuses the field */
+    /** @param authors who may not approve the changes */
     public PlanResult execute(ApplyPlan plan, String message, List<String> authors, boolean retry)
             throws InterruptedException {
         String from = plan.imported().from().isEmpty() ? null : plan.imported().from();

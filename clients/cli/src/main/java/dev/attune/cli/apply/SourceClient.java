@@ -90,18 +90,10 @@ public final class SourceClient {
 
     public SourceState read() {
         try {
-            SourceState state =
-                    client.call(ApiRequest.get(path), SourceState.class).body();
-            // An earlier version refuses the parameter, and never sets this field.
-            mayRepeat &= state.stoppedByCanary() != null;
-            return state;
+            return client.call(ApiRequest.get(path), SourceState.class).body();
         } catch (AttuneException e) {
             if (e.code() != ErrorCode.NOT_FOUND) throw e;
-            throw new AttuneException(
-                    e.code(),
-                    "The token may not read environment " + environment
-                            + ", or the node runs an earlier version than this command.",
-                    e);
+            throw new AttuneException(e.code(), "The token may not read environment " + environment + ".", e);
         }
     }
 
@@ -196,15 +188,10 @@ public final class SourceClient {
     /** @param commit null if there is nothing to record */
     void recordCommit(@Nullable AppliedCommit commit) {
         if (commit == null) return;
-        try {
-            client.call(ApiRequest.json("POST", path.resolve("commit"), commit), AppliedCommit.class);
-        } catch (AttuneException e) {
-            // A node of an earlier version lacks the route.
-            if (e.code() != ErrorCode.NOT_FOUND) throw e;
-        }
+        client.call(ApiRequest.json("POST", path.resolve("commit"), commit), AppliedCommit.class);
     }
 
-    /** Reports the result of a round, and returns whether it was stored. A node of an earlier version lacks the route. */
+    /** Reports the result of a round, and returns whether it was stored. */
     public boolean tryReportStatus(SourceStatusRequest status) {
         try {
             client.call(ApiRequest.json("POST", path.resolve("status"), status));

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param applications the names that are applications, although they look like a profile of another application
  * @param renames new names for applications, clusters and files of the source
  * @param excludes patterns of paths that are skipped
- * @param onlyGivenProfiles whether {@code profiles} replaces the profile of the environment, as below compatibility level 5
  */
 public record ImportOptions(
         String environment,
@@ -24,18 +23,7 @@ public record ImportOptions(
         Set<String> profiles,
         Set<String> applications,
         Map<String, String> renames,
-        List<String> excludes,
-        boolean onlyGivenProfiles) {
-    /** Creates options for the newest compatibility level. */
-    public ImportOptions(
-            String environment,
-            @Nullable String part,
-            Set<String> profiles,
-            Set<String> applications,
-            Map<String, String> renames,
-            List<String> excludes) {
-        this(environment, part, profiles, applications, renames, excludes, false);
-    }
+        List<String> excludes) {
 
     public ImportOptions {
         profiles = Set.copyOf(profiles);
@@ -51,7 +39,7 @@ public record ImportOptions(
 
     /** Returns these options for a source that has only one environment or namespace. */
     public ImportOptions withoutPart() {
-        return new ImportOptions(environment, null, profiles, applications, renames, excludes, onlyGivenProfiles);
+        return new ImportOptions(environment, null, profiles, applications, renames, excludes);
     }
 
     boolean excludes(String path) {

@@ -81,17 +81,4 @@ public record ImportedEnvironment(
                     + " (expected: its own name, or --rename OLD=" + application + ")");
         return new ImportedEnvironment(from, own, settings, null, skipped, notes, origins, refused, warnings);
     }
-
-    public ImportedEnvironment withWarning(CodedWarning added) {
-        return new ImportedEnvironment(
-                from,
-                files,
-                settings,
-                rules,
-                skipped,
-                notes,
-                origins,
-                refused,
-                Stream.concat(warnings.stream(), Stream.of(added)).toList());
-    }
 }

@@ -1,7 +1,6 @@
 package dev.attune.cli.migration;
 
 import dev.attune.api.apply.DesiredSettings;
-import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.migration.SpringNames.Parts;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
@@ -20,9 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -80,7 +77,7 @@ final class SpringRepository implements SourceSystem.Reader {
         }
         Set<String> stems = new HashSet<>();
         items.forEach(each -> stems.add(each.stem));
-        Set<String> chosen = chooseProfiles(options, stems, builder);
+        Set<String> chosen = chooseProfiles(options, stems);
         var names = new SpringNames(stems, options.applications(), chosen);
         Set<String> own = ownFolders(items, names);
         Map<String, Map<String, List<Item>>> found = new TreeMap<>();
@@ -90,8 +87,8 @@ final class SpringRepository implements SourceSystem.Reader {
             if (!parts.profile().isEmpty() && !chosen.contains(parts.profile())) {
                 builder.skip(
                         each.path,
-                        "belongs to profile " + parts.profile() + " of " + parts.application() + " (import it with "
-                                + adviseProfile(options, chosen, parts.profile()) + ")"
+                        "belongs to profile " + parts.profile() + " of " + parts.application()
+                                + " (import it with --profile " + parts.profile() + ")"
                                 + (parts.guessed()
                                         ? ", or is an application of its own (import it with --application " + each.stem
                                                 + ")"
@@ -121,22 +118,11 @@ final class SpringRepository implements SourceSystem.Reader {
     }
 
     /** Without a profile named like the environment, its applications run with Spring's default profile. */
-    private static Set<String> chooseProfiles(ImportOptions options, Set<String> stems, EnvironmentBuilder builder) {
-        Predicate<String> hasFiles = profile -> stems.stream().anyMatch(stem -> stem.endsWith("-" + profile));
-        String own = hasFiles.test(options.environment()) ? options.environment() : "default";
+    private static Set<String> chooseProfiles(ImportOptions options, Set<String> stems) {
+        boolean hasOwn = stems.stream().anyMatch(stem -> stem.endsWith("-" + options.environment()));
         Set<String> chosen = new TreeSet<>(options.profiles());
-        if (chosen.isEmpty() || !options.onlyGivenProfiles()) chosen.add(own);
-        else if (!chosen.contains(own) && hasFiles.test(own))
-            builder.warn(WarningCode.PROFILE_LEFT_OUT.with("profile " + own + " is left out unless you add --profile "
-                    + own + ". From compatibility level 5, it is always imported."));
+        chosen.add(hasOwn ? options.environment() : "default");
         return chosen;
-    }
-
-    /** Returns the options that import one more profile, and drop none. */
-    private static String adviseProfile(ImportOptions options, Set<String> chosen, String profile) {
-        return Stream.concat(options.onlyGivenProfiles() ? chosen.stream() : Stream.empty(), Stream.of(profile))
-                .map(each -> "--profile " + each)
-                .collect(Collectors.joining(" "));
     }
 
     private static boolean isJson(String path) {

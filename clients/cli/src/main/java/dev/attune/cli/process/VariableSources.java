@@ -5,8 +5,6 @@ import dev.attune.client.config.ConfigSnapshot;
 import dev.attune.config.format.DataFiles;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.InvalidDocumentException;
-import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.MaskedSecrets;
@@ -19,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -38,12 +35,8 @@ public record VariableSources(
         Set<String> dataFiles,
         Optional<String> masked) {
 
-    /**
-     * Reads the named files in their order. If none is named, reads all files except data files.
-     *
-     * @param level is asked only if there is a data file or a masked secret
-     */
-    public static VariableSources of(ConfigSnapshot snapshot, List<String> named, Supplier<CompatibilityLevel> level) {
+    /** Reads the named files in their order. If none is named, reads all files except data files. */
+    public static VariableSources of(ConfigSnapshot snapshot, List<String> named) {
         var keys = new MergedKeys();
         Map<String, Map<String, String>> dotenv = new LinkedHashMap<>();
         Set<String> unreadable = new TreeSet<>();
@@ -53,10 +46,7 @@ public record VariableSources(
             FileContent file = snapshot.files().get(name);
             if (file == null) continue;
             Map<String, String> own = file.keys();
-            if (own != null
-                    && named.isEmpty()
-                    && DataFiles.isDataFile(name, file.text(), own)
-                    && level.get().enables(Behavior.DATA_FILES_NOT_EXPORTED)) {
+            if (own != null && named.isEmpty() && DataFiles.isDataFile(name, file.text(), own)) {
                 dataFiles.add(name);
             } else if (own != null) {
                 for (String key : keys.add(own))
@@ -71,11 +61,7 @@ public record VariableSources(
             }
         }
         return new VariableSources(
-                keys.keys(),
-                dotenv,
-                unreadable,
-                dataFiles,
-                masked.stream().findFirst().filter(any -> level.get().enables(Behavior.UNREADABLE_SECRETS_FAIL)));
+                keys.keys(), dotenv, unreadable, dataFiles, masked.stream().findFirst());
     }
 
     /** A variant such as {@code .env.example} counts only if it is named. */

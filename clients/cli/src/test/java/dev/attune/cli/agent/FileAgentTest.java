@@ -7,7 +7,6 @@ import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigSnapshot;
 import dev.attune.client.config.InMemoryConfig;
 import dev.attune.config.format.Document;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
@@ -50,13 +49,13 @@ final class FileAgentTest {
     private final InMemoryConfig source = new InMemoryConfig(INSTANCE, new ConfigUpdate(1, true, List.of(), List.of()));
     private final List<ManagedDirectory> directories = new ArrayList<>();
     private final Map<String, String> fileModes = new HashMap<>();
+    private @Nullable String owner;
     private final Map<String, String> fileReloads = new HashMap<>();
     private Path conf;
     private @Nullable String jsonFile;
     private @Nullable String health;
     private @Nullable String listFiles;
     private List<String> excluded = List.of();
-    private CompatibilityLevel level = CompatibilityLevel.NEWEST;
     private long revision = 1;
 
     @BeforeEach
@@ -170,7 +169,7 @@ final class FileAgentTest {
     void mode_isKeptOrGiven_andASecretIsPrivate() throws IOException {
         for (String name : List.of("kept.conf", "secret.conf", "plain", "leak")) create(name, "rw-r--r--");
         fileModes.put("*.sh", "0755");
-        level = new CompatibilityLevel(2);
+        owner = Files.getOwner(conf).getName();
         start(null, null);
 
         release(Map.of(
@@ -187,7 +186,6 @@ final class FileAgentTest {
                 .containsOnly("rw-r-----");
         assertThat(mode("bin/run.sh")).isEqualTo("rwxr-xr-x");
         assertThat(conf.resolve("leak")).hasContent("s3cret");
-        assertThat(status("secret.conf")).startsWith("unknown").contains("--file-owner");
         assertThat(conf.resolve(".attune/prod~web/original/kept.conf.bak")).hasContent("original");
     }
 
@@ -284,24 +282,6 @@ final class FileAgentTest {
 
         assertThat(conf.resolve("a.conf")).hasContent("original");
         assertThat(conf.resolve("b.conf")).doesNotExist();
-    }
-
-    @Test
-    void linksOfAnEarlierAgent_becomeFiles() throws IOException {
-        Path version = Files.createDirectories(conf.resolve(".attune/version-1"));
-        Files.createFile(conf.resolve(".attune/lock"));
-        Files.createSymbolicLink(conf.resolve(".attune/current"), version.getFileName());
-        for (String name : List.of("a.conf", "gone.conf")) {
-            Files.writeString(version.resolve(name), "1");
-            Files.createSymbolicLink(conf.resolve(name), Path.of(".attune/current", name));
-        }
-        start(null, "echo $ATTUNE_CHANGED_FILES >> ../reloads");
-
-        release(Map.of("a.conf", "1"));
-
-        assertThat(conf.resolve("a.conf")).hasContent("1").matches(path -> !Files.isSymbolicLink(path));
-        assertThat(conf.resolve(".attune").toFile().list()).containsExactly("prod~web");
-        assertThat(root.resolve("reloads")).hasContent("gone.conf");
     }
 
     @Test
@@ -542,7 +522,7 @@ final class FileAgentTest {
     }
 
     private ManagedDirectory open(String application) throws IOException {
-        var rules = new OwnershipRules(null, fileModes, null, Map.of(), () -> level);
+        var rules = new OwnershipRules(null, fileModes, owner, Map.of());
         directories.add(new ManagedDirectory(conf, application, rules, line -> {}));
         return directories.get(directories.size() - 1);
     }
@@ -550,7 +530,7 @@ final class FileAgentTest {
     private FileAgent start(@Nullable String check, @Nullable String reload) throws IOException {
         ManagedDirectory directory = open("prod/web");
         var agent = new FileAgent(
-                new FileRenderer(INSTANCE, List.of(), excluded, jsonFile, () -> level),
+                new FileRenderer(INSTANCE, List.of(), excluded, jsonFile),
                 directory,
                 new ReleaseChecker(directory, command("check", check), List.of("false"), line -> {}),
                 new ServiceReloader(

@@ -21,8 +21,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Answers that begin well and do not end so. */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -73,13 +71,12 @@ final class ApiClientTest {
         assertThat(client(20).bytes(ApiRequest.getBytes(ApiPath.of("large")))).isEqualTo(LARGE);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void queuedWrite_isRecognizedByItsHeader_orByTheMessageOfAnEarlierNode(boolean hasHeader) {
-        String detail = (hasHeader ? "Wait" : ProtectedWrites.WAITS) + " (rollout 1)";
+    @Test
+    void queuedWrite_isRecognizedByItsHeader() {
+        String detail = "Wait (rollout 1)";
         List<String> messages = new CopyOnWriteArrayList<>();
         server.createContext("/api/v1/queued", exchange -> {
-            if (hasHeader) exchange.getResponseHeaders().add(ProtectedWrites.QUEUED_HEADER, "true");
+            exchange.getResponseHeaders().add(ProtectedWrites.QUEUED_HEADER, "true");
             exchange.sendResponseHeaders(messages.isEmpty() ? 429 : 200, 0);
             String problem =
                     "{'type':'','title':'','status':429,'detail':'%s','code':'OVERLOADED','next':'','retry':''}";

@@ -16,27 +16,23 @@ import java.util.regex.Pattern;
 /** Writes merged config keys as one nested JSON object. */
 public final class JsonRenderer {
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
-    private static final Set<String> TRUE = Set.of("true", "yes", "on");
     private static final Set<String> JSON_BOOLEANS = Set.of("true", "false");
 
     private final JsonGenerator json;
-    private final boolean asWritten;
 
-    private JsonRenderer(JsonGenerator json, boolean asWritten) {
+    private JsonRenderer(JsonGenerator json) {
         this.json = json;
-        this.asWritten = asWritten;
     }
 
     /**
      * Returns the JSON document. A number or boolean that JSON cannot spell, such as {@code 0660} or {@code NO}, is a string.
      *
      * @param files the files that the keys come from, highest precedence first
-     * @param asWritten false to split names at their dots, and to convert such numbers and booleans
      */
-    public static String render(Map<String, String> keys, List<Document> files, boolean asWritten) {
+    public static String render(Map<String, String> keys, List<Document> files) {
         StringWriter output = new StringWriter();
         try (JsonGenerator json = JsonFactories.builder().build().createGenerator(output)) {
-            new JsonRenderer(json.useDefaultPrettyPrinter(), asWritten).writeObject(KeyTree.of(keys, files));
+            new JsonRenderer(json.useDefaultPrettyPrinter()).writeObject(KeyTree.of(keys, files));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -44,7 +40,7 @@ public final class JsonRenderer {
     }
 
     private void write(KeyTree node) throws IOException {
-        String value = asWritten ? node.value() : node.convertedValue();
+        String value = node.value();
         List<KeyTree> elements = node.elements();
         if (value != null) {
             writeValue(value, node.kind());
@@ -65,7 +61,7 @@ public final class JsonRenderer {
 
     /** With both {@code a} and {@code a.b}, as properties allow, the second keeps its dot. */
     private void writeFields(KeyTree node, String prefix) throws IOException {
-        for (Map.Entry<String, KeyTree> each : (asWritten ? node.members() : node.children()).entrySet()) {
+        for (Map.Entry<String, KeyTree> each : node.members().entrySet()) {
             json.writeFieldName(prefix + each.getKey());
             write(each.getValue());
             if (each.getValue().value() != null) writeFields(each.getValue(), prefix + each.getKey() + ".");
@@ -75,8 +71,7 @@ public final class JsonRenderer {
     private void writeValue(String value, Kind kind) throws IOException {
         String word = value.toLowerCase(Locale.ROOT);
         if (kind == Kind.NUMBER && NUMBER.matcher(value).matches()) json.writeNumber(value);
-        else if (kind == Kind.BOOLEAN && (!asWritten || JSON_BOOLEANS.contains(word)))
-            json.writeBoolean(TRUE.contains(word));
+        else if (kind == Kind.BOOLEAN && JSON_BOOLEANS.contains(word)) json.writeBoolean(word.equals("true"));
         else if (kind == Kind.NULL) json.writeNull();
         else if (kind == Kind.LIST && value.isEmpty()) json.writeRawValue("[]");
         else json.writeString(value);

@@ -137,11 +137,6 @@ final class KeyTree {
         return spelling.isEmpty() ? value : spelling;
     }
 
-    /** Returns the value as the SDK reads it, where YAML's {@code 0660} is {@code 432}. */
-    @Nullable String convertedValue() {
-        return value;
-    }
-
     Kind kind() {
         return kind == null ? Kind.MAP : kind;
     }
@@ -149,11 +144,6 @@ final class KeyTree {
     /** Returns the entries under their written names. For the first part of a dotted name, returns the next parts. */
     Map<String, KeyTree> members() {
         return kind == null && members.isEmpty() ? children : members;
-    }
-
-    /** Returns the entries as if every dot in a name started a map. */
-    Map<String, KeyTree> children() {
-        return children;
     }
 
     /** Returns the elements in order, or none unless this is a list without gaps. */

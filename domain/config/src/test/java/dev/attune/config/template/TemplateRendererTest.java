@@ -138,14 +138,12 @@ final class TemplateRendererTest {
         MergedKeys merged = new MergedKeys();
         files.forEach(file -> merged.add(Objects.requireNonNull(file.keys())));
 
-        assertThat(JsonRenderer.render(merged.keys(), files, true))
+        assertThat(JsonRenderer.render(merged.keys(), files))
                 .isEqualToIgnoringWhitespace(
                         """
                         {"pool": {"size": "5", "max": 7}, "hosts": ["x"], "c": "NO", "m": "0660", "t": {"404": "a"},
                          "q": {"a.com": 1.10}, "r": [{}, {"n": null}], "e": {}}
                         """);
-        assertThat(JsonRenderer.render(merged.keys(), files, false))
-                .containsIgnoringWhitespaces("\"c\": false, \"m\": 432", "\"q\": {\"a\": {\"com\": 1.10}}");
     }
 
     @Test

@@ -96,7 +96,7 @@ public final class AuditCommands {
                             each.number(),
                             TimeFormatter.show(each.time()),
                             each.who(),
-                            ApiWords.of(context).action(each.action()),
+                            ApiWords.action(each.action()),
                             each.target(),
                             each.action().startsWith("tune.")
                                     ? TimeFormatter.localizeSentence(each.detail())
@@ -170,11 +170,9 @@ public final class AuditCommands {
                     keys == null && secretReads == null ? ApiRequest.get(PATH) : ApiRequest.json("PUT", PATH, wanted);
             context.answer(
                     context.client().call(request, AuditSettingsResponse.class),
-                    now -> context.printsForPeople()
-                            ? context.show(Table.of("SETTING", "VALUE")
-                                    .row("keys", toWord(now.keys()))
-                                    .row("secret-reads", toWord(now.secretReads())))
-                            : "keys: " + toWord(now.keys()) + "\nsecret reads: " + toWord(now.secretReads()));
+                    now -> context.show(Table.of("SETTING", "VALUE")
+                            .row("keys", toWord(now.keys()))
+                            .row("secret-reads", toWord(now.secretReads()))));
             return 0;
         }
 

@@ -53,7 +53,6 @@ public final class ClusterCommands {
         CommandLine cluster = CommandGroup.create("cluster", "Manage cluster nodes and backups.");
         cluster.addSubcommand("status", new Status());
         cluster.addSubcommand("doctor", new DoctorCommand());
-        cluster.addSubcommand("level", new LevelCommand());
         cluster.addSubcommand("members", new Members());
         cluster.addSubcommand("add", new Add());
         cluster.addSubcommand("make-voter", new Promote(), "promote");

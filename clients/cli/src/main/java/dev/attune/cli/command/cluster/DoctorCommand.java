@@ -2,15 +2,8 @@ package dev.attune.cli.command.cluster;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.attune.api.access.TokenInfo;
-import dev.attune.api.access.TokenList;
-import dev.attune.api.cluster.LevelInfo;
-import dev.attune.api.cluster.MemberList;
-import dev.attune.api.cluster.MemberReport;
-import dev.attune.api.health.Diagnosis;
 import dev.attune.api.health.Finding;
 import dev.attune.api.health.ProblemList;
-import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.output.CliJson;
@@ -23,7 +16,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** Shows the server's list of problems. */
@@ -37,8 +29,7 @@ final class DoctorCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        ApiClient client = context.client();
-        List<ProblemList.Entry> findings = readProblems(client).orElseGet(() -> diagnoseMembers(client));
+        List<ProblemList.Entry> findings = readProblems();
         boolean healthy = findings.stream().noneMatch(ProblemList.Entry::failsDoctor);
         ObjectNode json = CliJson.object().put("healthy", healthy);
         ArrayNode listed = json.putArray("findings");
@@ -54,8 +45,6 @@ final class DoctorCommand extends BaseCommand {
                 json,
                 () -> (healthy ? describeHealth(findings) : "")
                         + (findings.isEmpty() ? "" : context.show(toTable(findings))));
-        if (findings.stream().anyMatch(DoctorCommand::isWarning))
-            context.terminal().say("warning: some problems do not affect the result below compatibility level 6.");
         return healthy ? 0 : 1;
     }
 
@@ -73,12 +62,6 @@ final class DoctorCommand extends BaseCommand {
         return finding.code().equals("restricted") ? finding.subject() : finding.code();
     }
 
-    private static boolean isWarning(ProblemList.Entry finding) {
-        return !finding.failsDoctor()
-                && !Finding.neverFailsDoctor(readCode(finding))
-                && finding.severity().equals(Finding.Severity.PROBLEM.word());
-    }
-
     /** Adjacent findings share their remedy. Of many expiring tokens, only the first are named. */
     private static Table toTable(List<ProblemList.Entry> all) {
         Map<String, Integer> tokensBySeverity = new LinkedHashMap<>();
@@ -89,7 +72,7 @@ final class DoctorCommand extends BaseCommand {
         Table table = Table.of("KIND", "FINDING");
         for (int i = 0; i < findings.size(); i++) {
             ProblemList.Entry each = findings.get(i);
-            table.row(isWarning(each) ? "warning" : each.severity(), each.what());
+            table.row(each.severity(), each.what());
             if (each.since() != null && each.severity().equals(Finding.Severity.PROBLEM.word()))
                 table.row(
                         "  since",
@@ -109,52 +92,15 @@ final class DoctorCommand extends BaseCommand {
         return table;
     }
 
-    /** Returns nothing if the node's version has no list, or if the caller's part of it says nothing about the nodes. */
-    private static Optional<List<ProblemList.Entry>> readProblems(ApiClient client) {
-        try {
-            return Optional.of(client.get(ApiPath.of("problems").query("fresh", "true"), ProblemList.class)
-                            .body())
-                    .filter(ProblemList::includesNodes)
-                    .map(ProblemList::problems);
-        } catch (AttuneException e) {
-            if (e.code() != ErrorCode.NOT_FOUND) throw e;
-            return Optional.empty();
-        }
-    }
-
-    private List<ProblemList.Entry> diagnoseMembers(ApiClient client) {
-        List<MemberReport> members = client.get(ApiPath.of("cluster", "members"), MemberList.class)
-                .body()
-                .members();
-        List<TokenInfo> tokens = tokens(client, members);
-        List<Finding> findings = new ArrayList<>(Diagnosis.of(members, tokens, Instant.now()));
-        findLevel(client).flatMap(Diagnosis::checkLevel).ifPresent(findings::add);
-        context.terminal()
-                .say("This node runs an earlier version, so only the nodes" + (tokens.isEmpty() ? "" : " and tokens")
-                        + " were checked.");
-        return findings.stream()
-                .map(each -> ProblemList.Entry.of(each, null, true))
-                .toList();
-    }
-
-    /** Earlier versions have no level. */
-    private static Optional<LevelInfo> findLevel(ApiClient client) {
-        try {
-            return Optional.of(
-                    client.get(ApiPath.of("cluster", "level"), LevelInfo.class).body());
-        } catch (AttuneException refused) {
-            return Optional.empty();
-        }
-    }
-
-    /** Returns no tokens if they cannot be listed, which needs an administrator and a leader. */
-    private static List<TokenInfo> tokens(ApiClient client, List<MemberReport> members) {
-        if (members.stream()
-                .noneMatch(each -> each.info().leader() && each.replica().version() != null)) return List.of();
-        try {
-            return client.get(ApiPath.of("tokens"), TokenList.class).body().tokens();
-        } catch (AttuneException refused) {
-            return List.of();
-        }
+    /** Fails if the caller's part of the list says nothing about the nodes, which would make any cluster look healthy. */
+    private List<ProblemList.Entry> readProblems() {
+        ProblemList list = context.client()
+                .get(ApiPath.of("problems").query("fresh", "true"), ProblemList.class)
+                .body();
+        if (!list.includesNodes())
+            throw new AttuneException(
+                    ErrorCode.PERMISSION_DENIED,
+                    "The token may not see the problems of the nodes (expected: the role reader or higher).");
+        return list.problems();
     }
 }

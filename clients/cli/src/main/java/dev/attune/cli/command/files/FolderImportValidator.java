@@ -25,7 +25,7 @@ final class FolderImportValidator {
     /** The dry run is one request of at most 8 MiB, with the contents in Base64. */
     private static final int MEBIBYTES_MAX = 6;
 
-    /** A dry run can fail with these codes although the releases would succeed, for example on a node of an earlier version. */
+    /** A dry run can fail with these codes although the releases would succeed. */
     private static final Set<ErrorCode> NO_DRY_RUN =
             Set.of(ErrorCode.NOT_FOUND, ErrorCode.PERMISSION_DENIED, ErrorCode.TOO_LARGE);
 

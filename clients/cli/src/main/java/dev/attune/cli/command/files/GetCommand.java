@@ -1,7 +1,6 @@
 package dev.attune.cli.command.files;
 
 import dev.attune.api.files.FileResponse;
-import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
@@ -14,7 +13,6 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -60,14 +58,7 @@ public final class GetCommand extends BaseCommand {
         if (key != null) return printKey(api, key);
         if (profile != null) throw new IllegalArgumentException("--profile needs a KEY");
         if (context.json() && !reveal) {
-            context.answer(
-                    api.get(
-                                    argument.file(),
-                                    release,
-                                    new LevelLookup(context::client)
-                                            .enables(CompatibilityLevel.Behavior.COMMANDS_MASK_SECRETS))
-                            .json(),
-                    () -> "");
+            context.answer(api.get(argument.file(), release).json(), () -> "");
             return 0;
         }
         byte[] content =

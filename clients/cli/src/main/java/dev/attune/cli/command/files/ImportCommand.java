@@ -2,7 +2,6 @@ package dev.attune.cli.command.files;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.attune.api.files.PublishResponse;
-import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CreatesNames;
 import dev.attune.cli.command.support.EmptyPipeCheck;
@@ -18,12 +17,10 @@ import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
 import dev.attune.cli.source.KeyValueSource;
 import dev.attune.cli.source.KeyValueTarget;
-import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -99,24 +96,22 @@ public final class ImportCommand extends BaseCommand implements CreatesNames {
             return 0;
         }
         var api = new FileApi(context.client(), strategy, intended::addTo);
-        release(api, prepare(api, files));
+        check(api, files);
+        release(api, files);
         return 0;
     }
 
-    /** Returns the contents to release. Several files are validated first, because each is released separately. */
-    private Map<Coordinate, byte[]> prepare(FileApi api, Map<Coordinate, byte[]> files) {
-        Map<Coordinate, byte[]> contents = new LinkedHashMap<>();
-        var level = new LevelLookup(context::client);
+    /** Warns of the keys that the files remove. Several files are validated first, because each is released separately. */
+    private void check(FileApi api, Map<Coordinate, byte[]> files) {
         try {
-            files.forEach((file, text) -> contents.put(file, prepare(api, file, text, level)));
+            files.forEach((file, text) -> warnOfRemovedKeys(api, file, Bytes.wrap(text)));
             if (files.size() > 1)
-                FolderImportValidator.validate(context.client(), contents).ifPresent(reason -> context.terminal()
+                FolderImportValidator.validate(context.client(), files).ifPresent(reason -> context.terminal()
                         .say("warning: the files are not validated in advance: " + reason));
         } catch (AttuneException e) {
             if (files.size() == 1) throw e;
             throw new AttuneException(e.code(), e.getMessage() + "\nNothing was released.", e);
         }
-        return contents;
     }
 
     private void release(FileApi api, Map<Coordinate, byte[]> files) {
@@ -147,24 +142,14 @@ public final class ImportCommand extends BaseCommand implements CreatesNames {
         }
     }
 
-    /** Marks the values that replace secrets, if the server does not. */
-    private byte[] prepare(FileApi api, Coordinate file, byte[] text, LevelLookup level) {
+    private void warnOfRemovedKeys(FileApi api, Coordinate file, Bytes imported) {
         Bytes current =
                 api.findContent(file).map(each -> Bytes.wrap(each.bytes())).orElse(Bytes.EMPTY);
-        Bytes imported = Bytes.wrap(text);
         String declared = SecretSyntax.mayHaveEncrypted(current)
                 ? api.describe(file, null).format()
                 : null;
         Format type = declared == null ? Format.of(file.file()) : Format.parse(declared);
 
-        warnOfRemovedKeys(file, type, current, imported);
-        if (!SecretSyntax.mayHaveEncrypted(current)
-                || level.get().enables(CompatibilityLevel.Behavior.REPLACED_SECRETS_ENCRYPTED)) return text;
-        return SecretMarks.replaceKeepingSecrets(file.file(), type, current, type, imported, ParseLimits.DEFAULT)
-                .toArray();
-    }
-
-    private void warnOfRemovedKeys(Coordinate file, Format type, Bytes current, Bytes imported) {
         Documents.findKeys(file.file(), type, imported, ParseLimits.DEFAULT)
                 .ifPresent(keys -> {
                     List<String> removed = Documents.findKeys(file.file(), type, current, ParseLimits.DEFAULT)

@@ -21,7 +21,6 @@ import dev.attune.cli.command.support.SubmitOption;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.config.edit.LiteralType;
 import dev.attune.config.format.SecretSyntax;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -160,11 +159,8 @@ public final class KeyCommands {
                 key = pair.group(1);
                 value = pair.group(2);
             } else if (PAIR.matcher(value).matches()) {
-                String problem =
-                        "set takes one KEY=VALUE, and reads a second one as the value. To set several keys, run: attune release ENV --set APP/FILE:KEY=VALUE --set ...";
-                if (context.enables(CompatibilityLevel.Behavior.SET_TAKES_ONE_PAIR))
-                    throw new IllegalArgumentException(problem);
-                context.terminal().say("warning: " + problem);
+                throw new IllegalArgumentException(
+                        "set takes one KEY=VALUE, and reads a second one as the value. To set several keys, run: attune release ENV --set APP/FILE:KEY=VALUE --set ...");
             }
         }
 

@@ -1,6 +1,5 @@
 package dev.attune.cli.command.files;
 
-import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.files.PublishResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.command.support.BaseCommand;
@@ -10,7 +9,6 @@ import dev.attune.cli.command.support.RollbackOptions;
 import dev.attune.cli.command.support.RollbackRunner;
 import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.output.ApiResponse;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 import java.io.IOException;
@@ -147,12 +145,9 @@ public final class RollbackCommand extends BaseCommand {
         ApiClient client = context.client();
         if (options.request.isGiven()) {
             byte[] content = new FileApi(client).content(file, target).bytes();
-            return options.request.submit(context, file, options.message, options.strategy, edits -> {
-                ChangeRequest.Edit edit = edits.put(file, content);
-                if (!context.enables(CompatibilityLevel.Behavior.ROLLBACKS_STAY)) return edit;
-                return edit.asRollback(
-                        context.enables(CompatibilityLevel.Behavior.ROLLBACKS_STOP_ROLLOUTS) ? target : null);
-            });
+            return options.request.submit(
+                    context, file, options.message, options.strategy, edits -> edits.put(file, content)
+                            .asRollback(target));
         }
         ApiResponse<PublishResponse> release = new FileApi(client, options.strategy, options.emergency::addTo)
                 .rollback(file, target, options.message.text(), force);

@@ -23,7 +23,6 @@ import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
 import dev.attune.config.settings.BakeSettings;
-import dev.attune.config.settings.CompatibilityLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,11 +60,7 @@ public final class SettingsCommands {
     }
 
     private static void print(CommandContext context, JsonNode settings, Supplier<Table> table) {
-        context.answer(settings, () -> {
-            if (context.printsForPeople()) return context.show(table.get());
-            context.terminal().say("warning: from compatibility level 3, this is a table unless you add -o json");
-            return CliJson.pretty(settings);
-        });
+        context.answer(settings, () -> context.show(table.get()));
     }
 
     @Command(description = "Show or change the settings of a file: public, owner, tags, schema, format.")
@@ -272,9 +267,7 @@ public final class SettingsCommands {
             print(
                     context,
                     shown,
-                    () -> SettingsTables.ofEnvironment(
-                            CliJson.read(shown, EnvironmentSettingsResponse.class),
-                            context.enables(CompatibilityLevel.Behavior.CHECKED_DELIVERY)));
+                    () -> SettingsTables.ofEnvironment(CliJson.read(shown, EnvironmentSettingsResponse.class)));
             // An environment can have settings before it has files.
             if (!context.json())
                 new NameSuggester(context).suggest(List.of(environment)).ifPresent(meant -> context.terminal()

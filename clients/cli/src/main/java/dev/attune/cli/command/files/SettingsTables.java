@@ -28,8 +28,7 @@ final class SettingsTables {
         return table;
     }
 
-    /** @param checkedByDefault whether the cluster's default strategy is {@code checked} */
-    static Table ofEnvironment(EnvironmentSettingsResponse settings, boolean checkedByDefault) {
+    static Table ofEnvironment(EnvironmentSettingsResponse settings) {
         Table table = Table.of("SETTING", "VALUE").row("approvals", settings.approvals());
         Map<String, Integer> byApplication = requireNonNullElse(settings.applicationApprovals(), Map.of());
         addEach(
@@ -53,10 +52,7 @@ final class SettingsTables {
                 settings.tuning(),
                 new EnvironmentSettingsResponse.Tuning(
                         defaults.changesPerHour(), defaults.applicationChangesPerHour(), defaults.changesInProgress()));
-        return table.row(
-                        "strategy",
-                        requireNonNullElse(
-                                settings.strategy(), checkedByDefault || isProtected ? "checked" : "immediate"))
+        return table.row("strategy", requireNonNullElse(settings.strategy(), "checked"))
                 .row(
                         "vote-timeout",
                         requireNonNullElse(settings.voteSeconds(), DeliveryDefaults.DEFAULT.voteSeconds()) + " s")

@@ -12,7 +12,6 @@ import dev.attune.cli.agent.ProgramPreset.Step;
 import dev.attune.cli.agent.ReleaseChecker;
 import dev.attune.cli.agent.RetrySchedule;
 import dev.attune.cli.agent.ServiceReloader;
-import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.SubscriptionOptions;
 import dev.attune.cli.command.support.UnixRequirement;
@@ -23,7 +22,6 @@ import dev.attune.client.HostIdentity;
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigSource;
 import dev.attune.client.config.RejectedUpdate;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -60,7 +58,6 @@ public final class AgentCommand extends BaseCommand {
     private static final int PRESET_TIMEOUT_SECONDS = 20;
     private static final Duration RELOAD_PAUSE = Duration.ofSeconds(3);
 
-    private final LevelLookup level = new LevelLookup(() -> context.client());
     private @Nullable ProgramPreset preset;
     private volatile @Nullable Config supervised;
 
@@ -145,7 +142,7 @@ public final class AgentCommand extends BaseCommand {
         String application = Names.require("environment", subscription.environment) + "/"
                 + Names.require("application", subscription.application);
         if (presetName != null) usePreset(ProgramPreset.parse(presetName));
-        var ownership = new OwnershipRules(mode, fileModes, owner, fileOwners, level);
+        var ownership = new OwnershipRules(mode, fileModes, owner, fileOwners);
         try (var managed = new ManagedDirectory(directory, application, ownership, this::log)) {
             if (subscription.cache == null) subscription.cache = managed.cacheDirectory();
             try (AttuneClient client = subscription.client(context.connection())) {
@@ -175,7 +172,7 @@ public final class AgentCommand extends BaseCommand {
                 toCommand("status", local ? orPreset(null, Step.COMPLETE) : null),
                 toCommand("status", local ? orPreset(null, Step.INSPECT) : null));
         return new FileAgent(
-                new FileRenderer(subscription.instance(defaultId), subscription.files, excluded, jsonFile, level),
+                new FileRenderer(subscription.instance(defaultId), subscription.files, excluded, jsonFile),
                 managed,
                 new ReleaseChecker(managed, toCommand("check", orPreset(verification.check, Step.CHECK)), this::log),
                 new ServiceReloader(managed, reloads, probes, local ? Duration.ZERO : RELOAD_PAUSE),
@@ -252,11 +249,7 @@ public final class AgentCommand extends BaseCommand {
 
     /** Without a health test, a host that goes first would prove nothing. */
     private boolean takesTurns() {
-        boolean tested =
-                verification.health != null ? !verification.health.isBlank() : preset != null && reload == null;
-        // The shared lookup would retain a failure from before the cluster was reachable.
-        return tested
-                && new LevelLookup(context::client).isKnownToEnable(CompatibilityLevel.Behavior.AGENTS_TAKE_TURNS);
+        return verification.health != null ? !verification.health.isBlank() : preset != null && reload == null;
     }
 
     private static void maintain(Config config, FileAgent agent, RetrySchedule retries) {

@@ -7,11 +7,9 @@ import dev.attune.api.instances.EffectiveResponse;
 import dev.attune.api.instances.InstanceInfo;
 import dev.attune.api.instances.InstanceStatus;
 import dev.attune.cli.api.ApiPath;
-import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.output.SafeText;
 import dev.attune.cli.output.Table;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -88,11 +86,11 @@ public final class EffectiveCommand extends BaseCommand {
                         ApiPath.application(parts[0], parts[1])
                                 .resolve("effective")
                                 .query("cluster", requireNonNullElse(cluster, Coordinate.DEFAULT_CLUSTER))
-                                .query("dataCentre", dataCentre)
+                                .query("dataCenter", dataCentre)
                                 .query("instance", requireNonNullElse(instance, "anonymous"))
                                 .query("ip", ip)
                                 .query("labels", pairs.toString())
-                                .query("secrets", chooseSecrets())
+                                .query("secrets", reveal ? "reveal" : "mask")
                                 .flag("render", render != null),
                         EffectiveResponse.class);
         if (render != null) {
@@ -155,13 +153,6 @@ public final class EffectiveCommand extends BaseCommand {
                 context.terminal().say("attune: the label " + key + " is ignored, because it contains a comma");
             else labels.putIfAbsent(key, value);
         });
-    }
-
-    private @Nullable String chooseSecrets() {
-        if (reveal) return "reveal";
-        return new LevelLookup(context::client).enables(CompatibilityLevel.Behavior.COMMANDS_MASK_SECRETS)
-                ? "mask"
-                : null;
     }
 
     private String findResult(List<EffectiveResponse.Template> templates, String file) {

@@ -1,6 +1,5 @@
 package dev.attune.cli.command.instances;
 
-import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.SubscriptionOptions;
@@ -11,7 +10,6 @@ import dev.attune.cli.process.VariableSources;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigSnapshot;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.MaskedSecrets;
@@ -64,7 +62,7 @@ public final class EnvCommand extends BaseCommand {
                 Config config = subscription.observe(client)) {
             snapshot = config.snapshot();
         }
-        VariableSources sources = VariableSources.of(snapshot, subscription.files, new LevelLookup(context::client));
+        VariableSources sources = VariableSources.of(snapshot, subscription.files);
         if (sources.masked().isPresent())
             throw new AttuneException(
                     ErrorCode.PERMISSION_DENIED, sources.masked().get());
@@ -87,24 +85,20 @@ public final class EnvCommand extends BaseCommand {
         return 0;
     }
 
-    /** Returns the names of the variables that have a secret. Below level 3, it only warns of them. */
+    /** Returns the names of the variables that have a secret. */
     private Set<String> chooseMasked(ConfigSnapshot snapshot, VariableSources sources, Map<String, String> variables) {
         if (snapshot.files().values().stream().noneMatch(MaskedSecrets::mayHaveSecrets)) return Set.of();
-        boolean masks = context.enables(CompatibilityLevel.Behavior.COMMANDS_MASK_SECRETS);
         var detector = new SecretDetector(snapshot);
-        if (masks)
-            sources.dotenv()
-                    .forEach((file, own) -> detector.addDotenv(
-                            new FileApi(context.client()),
-                            Objects.requireNonNull(snapshot.files().get(file)),
-                            own));
+        sources.dotenv()
+                .forEach((file, own) -> detector.addDotenv(
+                        new FileApi(context.client()),
+                        Objects.requireNonNull(snapshot.files().get(file)),
+                        own));
         Set<String> secret = new TreeSet<>();
         variables.forEach((name, value) -> {
             if (detector.isSecret(value)) secret.add(name);
         });
-        if (masks || secret.isEmpty()) return secret;
-        context.terminal().say("warning: from compatibility level 3, secrets are masked unless you add --reveal");
-        return Set.of();
+        return secret;
     }
 
     private void printLines(Map<String, String> variables, Set<String> masked) {

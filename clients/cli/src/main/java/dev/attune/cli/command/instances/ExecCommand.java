@@ -2,7 +2,6 @@ package dev.attune.cli.command.instances;
 
 import dev.attune.cli.agent.ProcessAgent;
 import dev.attune.cli.agent.StartVerifier;
-import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.SubscriptionOptions;
 import dev.attune.cli.command.support.UnixRequirement;
@@ -38,7 +37,6 @@ import picocli.CommandLine.Parameters;
             "Exits with the exit code of the program, or with 127 if there is no such program."
         })
 public final class ExecCommand extends BaseCommand {
-    private final LevelLookup level = new LevelLookup(() -> context.client());
 
     @Mixin
     SubscriptionOptions subscription = new SubscriptionOptions();
@@ -119,7 +117,7 @@ public final class ExecCommand extends BaseCommand {
         UnixRequirement.check("exec");
         Terminal terminal = context.terminal();
         var program = new SupervisedProcess(subscription.program(command), pristine, Duration.ofSeconds(graceSeconds));
-        var agent = new ProcessAgent(program, subscription.files, level, settings(program, terminal), terminal::say);
+        var agent = new ProcessAgent(program, subscription.files, settings(program, terminal), terminal::say);
         if (restartsOnChange()) subscription.markRestartable();
         TerminationSignal.accept(terminal);
         SignalForwarder.install(program, terminal);
@@ -178,7 +176,6 @@ public final class ExecCommand extends BaseCommand {
                         program,
                         verification.command("health", verification.health, terminal),
                         Duration.ofSeconds(restartTimeoutSeconds),
-                        settleSeconds == null ? null : Duration.ofSeconds(Math.max(0, settleSeconds)),
-                        level));
+                        settleSeconds == null ? null : Duration.ofSeconds(Math.max(0, settleSeconds))));
     }
 }

@@ -15,8 +15,6 @@ import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.SafeText;
-import dev.attune.model.AttuneException;
-import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +26,7 @@ final class InstancePager {
     private InstancePager() {}
 
     static ApiResponse<InstanceList> readApplication(CommandContext context, ApiPath path) {
-        try {
-            return readAll(context, path.query("limit", 1000));
-        } catch (AttuneException e) {
-            if (e.code() != ErrorCode.INVALID_ARGUMENT) throw e;
-            // A node of an earlier version refuses the parameter, and returns all instances at once.
-            return context.client().get(path, InstanceList.class);
-        }
+        return readAll(context, path.query("limit", 1000));
     }
 
     /** Returns the instances at a path that has a query, and reports failed starts and crashes. */

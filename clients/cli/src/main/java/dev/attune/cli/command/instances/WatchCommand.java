@@ -2,7 +2,6 @@ package dev.attune.cli.command.instances;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.SubscriptionOptions;
 import dev.attune.cli.output.CliJson;
@@ -12,7 +11,6 @@ import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigSnapshot;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.MaskedSecrets;
 import java.util.Optional;
@@ -42,24 +40,16 @@ public final class WatchCommand extends BaseCommand {
     @Option(names = "--count", paramLabel = "N", description = "Stop after N changes.")
     int count;
 
-    @Option(
-            names = "--prefix",
-            paramLabel = "TEXT",
-            hidden = true,
-            description = "Accepted for existing scripts; has no effect.")
-    String prefix = "";
-
     @Override
     public Integer call() throws InterruptedException {
         TerminationSignal.accept(context.terminal());
         subscription.place(place);
-        boolean masks = new LevelLookup(context::client).enables(CompatibilityLevel.Behavior.COMMANDS_MASK_SECRETS);
         var left = new CountDownLatch(count > 0 ? count : 1);
         try (AttuneClient client = subscription.client(context.connection());
                 Config config = subscription.watch(client)) {
             config.onChange(change -> {
                 if (count > 0 && left.getCount() == 0) return;
-                show(change, masks);
+                show(change);
                 if (count > 0) left.countDown();
             });
             context.terminal()
@@ -73,9 +63,9 @@ public final class WatchCommand extends BaseCommand {
         return 0;
     }
 
-    private void show(ConfigChange change, boolean masks) {
+    private void show(ConfigChange change) {
         if (context.json()) {
-            context.terminal().print(CliJson.line(json(change, masks)));
+            context.terminal().print(CliJson.line(json(change)));
             return;
         }
         var text = new StringBuilder("revision " + change.after().revision());
@@ -85,8 +75,8 @@ public final class WatchCommand extends BaseCommand {
         }
         for (String key : changedKeys(change)) {
             text.append("\n  ").append(key).append(": ");
-            text.append(display(change.before(), key, masks).orElse("(none)")).append(" → ");
-            text.append(display(change.after(), key, masks).orElse("(none)"));
+            text.append(display(change.before(), key).orElse("(none)")).append(" → ");
+            text.append(display(change.after(), key).orElse("(none)"));
         }
         context.terminal().print(SafeText.of(text.toString()));
     }
@@ -107,12 +97,12 @@ public final class WatchCommand extends BaseCommand {
                         : snapshot.keys().get(key));
     }
 
-    private static Optional<String> display(ConfigSnapshot snapshot, String key, boolean masks) {
+    private static Optional<String> display(ConfigSnapshot snapshot, String key) {
         return valueOf(snapshot, key)
-                .map(value -> masks && new SecretDetector(snapshot).isSecret(value) ? MaskedSecrets.MASK : value);
+                .map(value -> new SecretDetector(snapshot).isSecret(value) ? MaskedSecrets.MASK : value);
     }
 
-    private static ObjectNode json(ConfigChange change, boolean masks) {
+    private static ObjectNode json(ConfigChange change) {
         ObjectNode json = CliJson.object().put("revision", change.after().revision());
         ArrayNode files = json.putArray("files");
         for (String name : change.changedFiles()) {
@@ -124,8 +114,8 @@ public final class WatchCommand extends BaseCommand {
         ObjectNode keys = json.putObject("keys");
         for (String key : changedKeys(change)) {
             ObjectNode each = keys.putObject(key);
-            display(change.before(), key, masks).ifPresent(value -> each.put("old", value));
-            display(change.after(), key, masks).ifPresent(value -> each.put("new", value));
+            display(change.before(), key).ifPresent(value -> each.put("old", value));
+            display(change.after(), key).ifPresent(value -> each.put("new", value));
         }
         return json;
     }

@@ -173,7 +173,7 @@ public final class NotifyCommands {
             try {
                 save(path, url, key, links);
             } catch (AttuneException e) {
-                // Early versions have no links, and not every endpoint is valid in one.
+                // Not every endpoint is valid in a link.
                 if (e.code() != ErrorCode.INVALID_ARGUMENT || Objects.equals(links, consoleUrl)) throw e;
                 save(path, url, key, null);
             }

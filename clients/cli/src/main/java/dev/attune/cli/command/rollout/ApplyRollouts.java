@@ -7,13 +7,11 @@ import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
-import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.PlanExecutor;
 import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.output.Terminal;
-import dev.attune.config.settings.CompatibilityLevel;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -95,22 +93,15 @@ public final class ApplyRollouts {
     /** Returns an executor for a plan. It waits for each rollout if the user asks for that, or if the plan has several changes. */
     public PlanExecutor createExecutor(CommandContext context, SourceClient source, ApplyPlan plan) throws IOException {
         StartRolloutRequest body = options.body(context, "", List.of());
-        if (plan.changes().stream().anyMatch(step -> step.rolloutPolicy().isEmpty()))
-            options.warnOfImpliedStrategy(context);
         return new PlanExecutor(source, context.terminal(), new PlanExecutor.RolloutStarter() {
             @Override
             public boolean isRequested() {
-                return options.given(context) || options.quorum != null;
+                return options.given() || options.quorum != null;
             }
 
             @Override
             public @Nullable StartRolloutRequest findRequested() {
-                // Below that level, a node may not know the field, and the strategy can be chosen after the approval.
-                return body.replacesDefault()
-                                && new LevelLookup(source::client)
-                                        .enables(CompatibilityLevel.Behavior.APPROVAL_BINDS_DEFAULT)
-                        ? body
-                        : null;
+                return body.replacesDefault() ? body : null;
             }
 
             @Override

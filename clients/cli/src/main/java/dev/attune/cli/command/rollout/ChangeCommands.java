@@ -49,7 +49,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -118,24 +117,19 @@ public final class ChangeCommands {
     }
 
     private static void print(CommandContext context, ApiResponse<ChangeInfo> response) {
-        context.answer(
-                response,
-                change ->
-                        "change " + change.id() + " is " + ApiWords.of(context).state(change.state()));
+        context.answer(response, change -> "change " + change.id() + " is " + ApiWords.state(change.state()));
     }
 
     /** The note of an approved change says why its release has failed. */
-    private static String describeState(ChangeInfo change, ApiWords words) {
-        String state = words.state(change.state());
+    private static String describeState(ChangeInfo change) {
+        String state = ApiWords.state(change.state());
         if (Boolean.TRUE.equals(change.outdated())) return state + " (conflict)";
         if (change.undoneBy() != null) return state + " (undone)";
         if (!change.state().equals("APPROVED") || change.note() == null) return state;
         return state + " ("
-                + findFailure(change, words).map(FailedRelease::outcome).orElse("not released") + ")";
-    }
-
-    private static Optional<FailedRelease> findFailure(ChangeInfo change, ApiWords words) {
-        return words == ApiWords.VERBATIM ? Optional.empty() : FailedRelease.find(change.state(), change.note());
+                + FailedRelease.find(change.state(), change.note())
+                        .map(FailedRelease::outcome)
+                        .orElse("not released") + ")";
     }
 
     @Command(
@@ -252,7 +246,7 @@ public final class ChangeCommands {
                 for (var each : changes.changes())
                     table.row(
                             each.id(),
-                            describeState(each, ApiWords.of(context)),
+                            describeState(each),
                             each.author(),
                             TimeFormatter.show(each.created()),
                             each.edits().size(),
@@ -281,9 +275,7 @@ public final class ChangeCommands {
                 ChangeInfo change = details.info();
                 StringBuilder out = new StringBuilder();
                 out.append("change ").append(id).append(" by ").append(change.author());
-                out.append(": ")
-                        .append(ApiWords.of(context).state(change.state()))
-                        .append('\n');
+                out.append(": ").append(ApiWords.state(change.state())).append('\n');
                 if (!change.message().isEmpty())
                     out.append(SafeText.of(TimeFormatter.localizeMessage(change.message()))
                             .indent(2));
@@ -305,7 +297,7 @@ public final class ChangeCommands {
                 if (details.scheduledRollout() != null)
                     out.append("scheduled rollout " + response.json().path("scheduledRollout") + "\n");
                 if (change.note() != null)
-                    out.append(findFailure(change, ApiWords.of(context))
+                    out.append(FailedRelease.find(change.state(), change.note())
                                     .map(FailedRelease::describe)
                                     .orElse(TimeFormatter.localizeMessage(change.note())))
                             .append('\n');
@@ -463,7 +455,7 @@ public final class ChangeCommands {
         public Integer call() throws IOException, InterruptedException {
             ApiClient client = context.client();
             ApiPath path = path(environment).resolve(id);
-            if (emergency.isGiven() && how.given(context))
+            if (emergency.isGiven() && how.given())
                 throw new IllegalArgumentException("--emergency takes no rollout options");
             if (!how.checkGiven(context)) {
                 ApiPath release = emergency

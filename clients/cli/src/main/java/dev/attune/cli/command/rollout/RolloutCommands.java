@@ -76,7 +76,7 @@ public final class RolloutCommands {
                     table.row(
                             each.number(),
                             RolloutView.showStrategy(each.plan().strategy()),
-                            ApiWords.of(context).phase(each) + (each.progress().paused() ? " (paused)" : ""),
+                            ApiWords.phase(each) + (each.progress().paused() ? " (paused)" : ""),
                             each.targets(),
                             each.author(),
                             TimeFormatter.show(each.created()),
@@ -118,9 +118,8 @@ public final class RolloutCommands {
         }
 
         private String text(RolloutResponse rollout, RolloutInstanceList instances) {
-            ApiWords words = ApiWords.of(context);
             RolloutView.reportWarnings(context, rollout);
-            StringBuilder text = new StringBuilder(RolloutView.line(rollout, words)).append('\n');
+            StringBuilder text = new StringBuilder(RolloutView.line(rollout)).append('\n');
             for (var each : rollout.info().plan().files())
                 text.append("  ")
                         .append(each.application())
@@ -133,13 +132,13 @@ public final class RolloutCommands {
                         .append(" -> ")
                         .append(each.after())
                         .append('\n');
-            for (String each : RolloutView.describeChecks(rollout, words))
+            for (String each : RolloutView.describeChecks(rollout))
                 text.append(each).append('\n');
             Table table = Table.of("INSTANCE", "STATE", "TIME", "REASON");
             for (var each : instances.instances())
                 table.row(
                         each.application() + "/" + each.id(),
-                        words == ApiWords.READABLE && each.left() != null ? "left" : words.state(each.state()),
+                        each.left() != null ? "left" : ApiWords.state(each.state()),
                         TimeFormatter.show(each.time()),
                         each.reason() + each.notInEffect());
             for (var each : orEmpty(instances.notAsked()))
@@ -180,7 +179,7 @@ public final class RolloutCommands {
         public Integer call() {
             ApiPath path = which.path().resolve(word).queryUnlessEmpty("message", message.text());
             var response = context.client().call(ApiRequest.of("POST", path), RolloutResponse.class);
-            context.answer(response, rollout -> RolloutView.line(rollout, ApiWords.of(context)));
+            context.answer(response, rollout -> RolloutView.line(rollout));
             return 0;
         }
     }

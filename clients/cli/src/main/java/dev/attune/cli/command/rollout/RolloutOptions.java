@@ -12,7 +12,6 @@ import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Terminal;
-import dev.attune.config.settings.CompatibilityLevel;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,19 +137,7 @@ final class RolloutOptions {
     }
 
     /** Returns whether an option is given that needs a rollout. */
-    boolean given(CommandContext context) {
-        return choosesRollout() || (wait && !context.enables(CompatibilityLevel.Behavior.WAIT_ONLY_WAITS));
-    }
-
-    /** Warns if a rollout starts only because of {@code --wait}. */
-    void warnOfImpliedStrategy(CommandContext context) {
-        if (!choosesRollout() && given(context))
-            context.terminal()
-                    .say(
-                            "warning: --wait makes atomic the default strategy. From compatibility level 5, it only waits.");
-    }
-
-    private boolean choosesRollout() {
+    boolean given() {
         return strategy != null
                 || restart != null
                 || restarts.all
@@ -162,11 +149,10 @@ final class RolloutOptions {
 
     /** Returns {@link #given}, and warns of the options that are ignored if it is false. */
     boolean checkGiven(CommandContext context) {
-        warnOfImpliedStrategy(context);
-        if (!given(context) && (quorum != null || inconclusive != null || ifBusy != null))
+        if (!given() && (quorum != null || inconclusive != null || ifBusy != null))
             context.terminal()
                     .say("warning: --quorum, --on-inconclusive and --if-busy have no effect without --strategy");
-        return given(context);
+        return given();
     }
 
     /** Returns the body that starts a rollout. The rollout of a change has no files of its own. */

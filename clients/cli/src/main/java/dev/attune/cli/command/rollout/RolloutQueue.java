@@ -7,7 +7,6 @@ import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.command.support.CommandContext;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -70,14 +69,6 @@ final class RolloutQueue {
                             .filter(each -> each.plan().files().stream().anyMatch(move -> wouldRevert(edits, move)))
                             .findFirst();
             if (other.isEmpty()) return waited;
-            if (!context.enables(CompatibilityLevel.Behavior.QUEUED_EDITS_WAIT)) {
-                context.terminal()
-                        .say(
-                                "warning: this release lacks the values of rollout "
-                                        + other.get().number()
-                                        + ", and will replace them. From compatibility level 5 on, the command waits for that rollout instead.");
-                return false;
-            }
             await(other.get().number());
         }
     }

@@ -103,8 +103,7 @@ final class RolloutView {
 
     private void show(ApiResponse<RolloutResponse> response) {
         RolloutResponse rollout = response.body();
-        ApiWords words = context.json() ? ApiWords.VERBATIM : ApiWords.of(context);
-        String now = line(rollout, words);
+        String now = line(rollout);
         if (now.equals(last)) return;
         last = now;
         Terminal terminal = context.terminal();
@@ -118,23 +117,17 @@ final class RolloutView {
     }
 
     /** Returns the state of a rollout in one line. */
-    static String line(RolloutResponse rollout, ApiWords words) {
+    static String line(RolloutResponse rollout) {
         RolloutInfo.Progress progress = rollout.info().progress();
         StringBuilder text = new StringBuilder("rollout ").append(rollout.info().number());
-        text.append(' ').append(words.phase(rollout.info()));
-        if (words == ApiWords.VERBATIM) {
-            if (progress.stage() > 0) text.append(" stage ").append(progress.stage());
-            if (progress.paused()) text.append(" (paused)");
-            states(rollout).forEach((state, count) -> text.append(' ').append(state + "=" + count));
-        } else {
-            boolean completing =
-                    progress.phase().equals("DO_COMMIT") || progress.phase().equals("COMMITTED");
-            if (progress.stage() > 0 && !completing) text.append(" at stage ").append(progress.stage());
-            if (progress.paused()) text.append(", paused");
-            var counts = new StringJoiner(", ", " (", ")").setEmptyValue("");
-            countForPeople(rollout).forEach((state, count) -> counts.add(count + " " + words.state(state)));
-            text.append(counts);
-        }
+        text.append(' ').append(ApiWords.phase(rollout.info()));
+        boolean completing =
+                progress.phase().equals("DO_COMMIT") || progress.phase().equals("COMMITTED");
+        if (progress.stage() > 0 && !completing) text.append(" at stage ").append(progress.stage());
+        if (progress.paused()) text.append(", paused");
+        var counts = new StringJoiner(", ", " (", ")").setEmptyValue("");
+        countForPeople(rollout).forEach((state, count) -> counts.add(count + " " + ApiWords.state(state)));
+        text.append(counts);
         String reason = progress.reason();
         if (!reason.isEmpty()) text.append(": ").append(reason);
         notInEffect(rollout).ifPresent(each -> text.append("; ").append(each));
@@ -170,32 +163,30 @@ final class RolloutView {
     }
 
     /** Returns the results of the metric checks, with a line for each stage and each guard. */
-    static List<String> describeChecks(RolloutResponse rollout, ApiWords words) {
+    static List<String> describeChecks(RolloutResponse rollout) {
         List<String> lines = new ArrayList<>();
         List<StageAssessment> all = orEmpty(rollout.judged());
         for (int i = 0; i < all.size(); i++) {
             StageAssessment stage = all.get(i);
             // A pause starts a new assessment of the same stage.
-            if (words != ApiWords.VERBATIM
-                    && i + 1 < all.size()
+            if (i + 1 < all.size()
                     && all.get(i + 1).stage() == stage.stage()
                     && stage.judgement().equals("UNDECIDED")) continue;
-            lines.add("  stage " + stage.stage() + " " + describeVerdict(stage, words));
+            lines.add("  stage " + stage.stage() + " " + describeVerdict(stage));
             for (var application : stage.applications())
-                for (var check : application.guards()) lines.add(describeCheck(check, words));
+                for (var check : application.guards()) lines.add(describeCheck(check));
         }
         return lines;
     }
 
-    private static String describeVerdict(StageAssessment stage, ApiWords words) {
-        if (words == ApiWords.VERBATIM) return "judged " + stage.judgement() + ": " + stage.reason();
+    private static String describeVerdict(StageAssessment stage) {
         if (stage.reason().startsWith("inconclusive: ")) return stage.reason();
-        return words.state(stage.judgement()) + ": " + stage.reason();
+        return ApiWords.state(stage.judgement()) + ": " + stage.reason();
     }
 
-    private static String describeCheck(StageAssessment.Check check, ApiWords words) {
+    private static String describeCheck(StageAssessment.Check check) {
         StringBuilder line = new StringBuilder(
-                String.format(Locale.ROOT, "    %-12s %-12s", check.guard(), words.state(check.verdict())));
+                String.format(Locale.ROOT, "    %-12s %-12s", check.guard(), ApiWords.state(check.verdict())));
         if (check.change() != null) line.append(' ').append(percent(check.change()));
         if (check.lower() != null && check.upper() != null)
             line.append(" (")
@@ -218,7 +209,7 @@ final class RolloutView {
         shown.add("rollout " + rollout.info().number() + " of "
                 + rollout.info().environment() + "  "
                 + showStrategy(rollout.info().plan().strategy()) + "  "
-                + ApiWords.READABLE.phase(rollout.info())
+                + ApiWords.phase(rollout.info())
                 + (progress.paused() ? " (paused)" : ""));
         int targets = Math.max(1, rollout.info().targets());
         for (Map.Entry<String, Integer> each : countForPeople(rollout).entrySet()) {
@@ -227,7 +218,7 @@ final class RolloutView {
             shown.add(String.format(
                     Locale.ROOT,
                     "  %-23s %s%s %d/%d",
-                    ApiWords.READABLE.state(each.getKey()),
+                    ApiWords.state(each.getKey()),
                     "█".repeat(full),
                     "░".repeat(BAR - full),
                     count,
@@ -237,7 +228,7 @@ final class RolloutView {
         if (!reason.isEmpty()) shown.add("  " + reason);
         notInEffect(rollout).ifPresent(each -> shown.add("  " + each));
         describeRestarts(rollout).forEach(each -> shown.add("  " + each));
-        shown.addAll(describeChecks(rollout, ApiWords.READABLE));
+        shown.addAll(describeChecks(rollout));
         StringBuilder out = new StringBuilder();
         if (drawn > 0) out.append("\u001B[").append(drawn).append('A');
         for (String each : shown)

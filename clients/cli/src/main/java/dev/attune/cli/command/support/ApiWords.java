@@ -7,10 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Translates the constants of the API into the words of the manual and the console. */
-public enum ApiWords {
-    READABLE,
-    /** Leaves the constants as they are, for the scripts of earlier versions. */
-    VERBATIM;
+public final class ApiWords {
 
     /** The states whose word is not their name in lower case. */
     private static final Map<String, String> STATES = Map.ofEntries(
@@ -34,24 +31,21 @@ public enum ApiWords {
     private static final Map<String, String> METRIC_KINDS =
             Map.of("level", "gauge", "events", "counter", "distribution", "histogram");
 
-    public static ApiWords of(CommandContext context) {
-        return context.printsForPeople() ? READABLE : VERBATIM;
-    }
+    public static final ApiWords READABLE = new ApiWords();
+
+    private ApiWords() {}
 
     /** Returns the word for the state of a rollout, an instance, a change request or a metric check. */
-    public String state(String name) {
-        if (this == VERBATIM) return name;
+    public static String state(String name) {
         return STATES.getOrDefault(name, name.toLowerCase(Locale.ROOT).replace('_', ' '));
     }
 
     /** Returns the word for the phase of a rollout. One that only restarts instances releases nothing, so it completes or fails. */
-    public String phase(RolloutInfo rollout) {
+    public static String phase(RolloutInfo rollout) {
         String phase = rollout.progress().phase();
         RolloutInfo.Restart restart = rollout.plan().restart();
-        if (this == READABLE
-                && restart != null
-                && restart.pendingOnly()
-                && rollout.progress().ended()) return phase.equals("COMMITTED") ? "completed" : "failed";
+        if (restart != null && restart.pendingOnly() && rollout.progress().ended())
+            return phase.equals("COMMITTED") ? "completed" : "failed";
         return state(phase);
     }
 
@@ -73,8 +67,7 @@ public enum ApiWords {
     }
 
     /** Returns an action of the audit log, named after the command that performs it. */
-    public String action(String name) {
-        if (this == VERBATIM) return name;
+    public static String action(String name) {
         return switch (name) {
             case "gray.publish", "gray.change" -> "canary.set";
             case "gray.promote" -> "canary.release";
@@ -83,7 +76,7 @@ public enum ApiWords {
         };
     }
 
-    public String metricKind(String name) {
-        return this == VERBATIM ? name : METRIC_KINDS.getOrDefault(name, name);
+    public static String metricKind(String name) {
+        return METRIC_KINDS.getOrDefault(name, name);
     }
 }

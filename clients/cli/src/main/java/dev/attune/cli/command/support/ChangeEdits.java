@@ -24,12 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Builds the edits of a change request. Each reads its base release first, so a concurrent release causes a conflict.
  *
  * @param plaintext whether an unmarked value stays in plaintext although it replaces a secret
- * @param declares whether to name the edited keys, so that a value which a policy has set already becomes the declared one
  */
-public record ChangeEdits(ApiClient client, boolean plaintext, boolean declares) {
-    public ChangeEdits(ApiClient client, boolean plaintext) {
-        this(client, plaintext, false);
-    }
+public record ChangeEdits(ApiClient client, boolean plaintext) {
     /** Returns an edit that replaces or creates a file, and keeps its tuned values. */
     public ChangeRequest.Edit put(Coordinate file, byte[] content) {
         long base = readBase(file);
@@ -41,6 +37,7 @@ public record ChangeEdits(ApiClient client, boolean plaintext, boolean declares)
         return toEdit(file, readBase(file), content);
     }
 
+    /** Returns an edit that names its keys, so that a value which a policy has set already becomes the declared one. */
     public ChangeRequest.Edit editKeys(Coordinate file, List<DraftRequest.Edit> keys) {
         long base = readBase(file);
         var request = ApiRequest.json(
@@ -52,12 +49,10 @@ public record ChangeEdits(ApiClient client, boolean plaintext, boolean declares)
                 draft.base64() == null
                         ? Objects.requireNonNull(draft.text()).getBytes(StandardCharsets.UTF_8)
                         : Base64.getDecoder().decode(draft.base64()));
-        return declares
-                ? edit.declaring(keys.stream()
-                        .filter(each -> each.profile() == null)
-                        .map(DraftRequest.Edit::key)
-                        .toList())
-                : edit;
+        return edit.declaring(keys.stream()
+                .filter(each -> each.profile() == null)
+                .map(DraftRequest.Edit::key)
+                .toList());
     }
 
     /** Returns the edit of a default file, followed by edits that change the same keys in its overlays. */

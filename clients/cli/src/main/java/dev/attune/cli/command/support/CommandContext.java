@@ -5,7 +5,6 @@ import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.Connection;
 import dev.attune.cli.api.ConnectionSettings;
 import dev.attune.cli.api.EndpointProxy;
-import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.OutputFormat;
@@ -14,7 +13,6 @@ import dev.attune.cli.output.SafeText;
 import dev.attune.cli.output.Table;
 import dev.attune.cli.output.Terminal;
 import dev.attune.cli.output.WarningLog;
-import dev.attune.config.settings.CompatibilityLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +29,6 @@ public final class CommandContext {
     private final Terminal terminal;
     private final Map<String, String> environment;
     private final Path workingDirectory;
-    private final LevelLookup level;
     private final WarningLog warnings;
     private final BiFunction<Connection, Consumer<String>, ApiClient> clients;
     private volatile @Nullable Connection cachedConnection;
@@ -55,7 +52,6 @@ public final class CommandContext {
         this.warnings = new WarningLog(terminal);
         this.environment = environment;
         this.workingDirectory = workingDirectory;
-        this.level = new LevelLookup(() -> client().withoutRetries());
     }
 
     /** Returns a context that prints to another terminal. */
@@ -104,16 +100,6 @@ public final class CommandContext {
         if (resolved.identity() != null || (resolved.tokenFile() != null && !Files.isRegularFile(resolved.tokenFile())))
             cachedConnection = resolved;
         return resolved;
-    }
-
-    /** Returns whether the cluster has a behavior; false if its level cannot be read. */
-    public boolean enables(CompatibilityLevel.Behavior behavior) {
-        return level.isKnownToEnable(behavior);
-    }
-
-    /** Returns whether to print settings as tables and states as words. Scripts may parse the text of earlier versions. */
-    public boolean printsForPeople() {
-        return terminal.interactive() || enables(CompatibilityLevel.Behavior.READABLE_OUTPUT);
     }
 
     /** Records that the result is empty, which a misspelled name may explain. */

@@ -31,7 +31,7 @@ public final class EmptyPipeCheck {
                     .body()
                     .strict();
         } catch (AttuneException e) {
-            // The environment is new, or the node is older.
+            // The environment is new.
             if (e.code() == ErrorCode.NOT_FOUND) return false;
             throw e;
         }

@@ -21,11 +21,10 @@ public final class ExposedReleaseOffer {
         try {
             exposed = find(context, file);
         } catch (AttuneException e) {
-            // The write has succeeded, and an older node does not have the route.
-            if (e.code() != ErrorCode.NOT_FOUND)
-                context.warnings()
-                        .add(WarningCode.NOT_CHECKED.with("Earlier releases of " + FileAddress.show(file)
-                                + " were not checked for secrets in plaintext: " + e.getMessage()));
+            // The write has succeeded.
+            context.warnings()
+                    .add(WarningCode.NOT_CHECKED.with("Earlier releases of " + FileAddress.show(file)
+                            + " were not checked for secrets in plaintext: " + e.getMessage()));
             return;
         }
         if (exposed.releases().isEmpty()) return;
@@ -48,22 +47,14 @@ public final class ExposedReleaseOffer {
 
     /** Returns what shows a key in plaintext, or for an empty key a current secret. It also searches other files, which a purge makes impossible. */
     public static ExposedReleases findWithCopies(CommandContext context, Coordinate file, String key) {
-        ExposedReleases found;
-        try {
-            found = context.client()
-                    .get(
-                            ApiPath.file(file)
-                                    .resolve("exposed")
-                                    .queryUnlessEmpty("key", key)
-                                    .flag("copies", true),
-                            ExposedReleases.class)
-                    .body();
-        } catch (AttuneException e) {
-            if (!key.isEmpty()) throw e;
-            // A node of an earlier version refuses the search.
-            found = find(context, file);
-            warnOfFailedSearch(context, e);
-        }
+        ExposedReleases found = context.client()
+                .get(
+                        ApiPath.file(file)
+                                .resolve("exposed")
+                                .queryUnlessEmpty("key", key)
+                                .flag("copies", true),
+                        ExposedReleases.class)
+                .body();
 
         if (!key.isEmpty() && found.keys().isEmpty())
             throw new AttuneException(
@@ -80,14 +71,12 @@ public final class ExposedReleaseOffer {
             else if (!context.json())
                 context.terminal().say("Other files are searched for copies only with --exposed or --key.");
         } catch (AttuneException e) {
-            // The purge itself needs neither this route nor the permission to read.
-            if (e.code() != ErrorCode.NOT_FOUND) warnOfFailedSearch(context, e);
+            // The purge itself does not need the permission to read.
+            if (e.code() != ErrorCode.NOT_FOUND)
+                context.warnings()
+                        .add(WarningCode.NOT_CHECKED.with(
+                                "Other files were not searched for copies: " + e.getMessage()));
         }
-    }
-
-    private static void warnOfFailedSearch(CommandContext context, AttuneException failure) {
-        context.warnings()
-                .add(WarningCode.NOT_CHECKED.with("Other files were not searched for copies: " + failure.getMessage()));
     }
 
     private static void warnOfCopies(CommandContext context, ExposedReleases exposed) {

@@ -63,9 +63,9 @@ public final class FileApi {
         return client.call(put, PublishResponse.class);
     }
 
-    /** Returns a release with its content and its keys; null for the current one. */
-    public ApiResponse<FileResponse> get(Coordinate file, @Nullable Long release, boolean maskSecrets) {
-        return client.get(releasePath(file, release).query("secrets", maskSecrets ? "mask" : null), FileResponse.class);
+    /** Returns a release with its content and its keys, in which secrets are masked; null for the current one. */
+    public ApiResponse<FileResponse> get(Coordinate file, @Nullable Long release) {
+        return client.get(releasePath(file, release).query("secrets", "mask"), FileResponse.class);
     }
 
     /** Returns a release without its content. */

@@ -15,7 +15,7 @@ public final class IntendedOption {
         return intended;
     }
 
-    /** Returns the path with the query parameter, if the option is given. An earlier version of the server refuses it. */
+    /** Returns the path with the query parameter, if the option is given. */
     public ApiPath addTo(ApiPath path) {
         return path.flag("intended", intended);
     }

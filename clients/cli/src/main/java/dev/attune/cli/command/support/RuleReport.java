@@ -12,7 +12,7 @@ import java.util.List;
 public final class RuleReport {
     private RuleReport() {}
 
-    /** Returns the rules of an environment or application; none for a node without that route, and after a warning if the request fails. */
+    /** Returns the rules of an environment or application; none if it does not exist, and after a warning if the request fails. */
     public static List<RuleList.Entry> read(CommandContext context, ApiPath scope) {
         try {
             return context.client()

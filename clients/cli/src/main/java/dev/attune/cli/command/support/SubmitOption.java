@@ -2,7 +2,6 @@ package dev.attune.cli.command.support;
 
 import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.rollouts.StartRolloutRequest;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Coordinate;
 import java.util.List;
 import java.util.Objects;
@@ -55,10 +54,7 @@ public final class SubmitOption {
         StartRolloutRequest rollout = strategy.word() == null
                 ? null
                 : new StartRolloutRequest(null, null, strategy.word(), null, null, null, null, null, null, null);
-        ChangeEdits edits = new ChangeEdits(
-                context.client(),
-                given.hasMatchedOption("--plaintext"),
-                context.enables(CompatibilityLevel.Behavior.RELEASES_STORE_EDIT));
+        ChangeEdits edits = new ChangeEdits(context.client(), given.hasMatchedOption("--plaintext"));
         ChangeSubmitter.submit(
                 context,
                 file.environment(),

@@ -3,15 +3,12 @@ package dev.attune.cli.command.support;
 import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
-import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.output.ForecastText;
 import dev.attune.cli.output.SafeText;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -62,7 +59,7 @@ public final class WarningOption {
     }
 
     /**
-     * Fails if the command has logged a warning that counts.
+     * Fails if the command has logged a warning that is not accepted.
      *
      * @param vote null if the plan has no changes
      */
@@ -72,34 +69,19 @@ public final class WarningOption {
         if (!fails) return;
         List<CodedWarning> open = all.stream().filter(acceptedIn(vote).negate()).toList();
         if (vote != null) requireForecast(vote, open);
-        if (open.isEmpty()) return;
-        List<CodedWarning> counted = new ArrayList<>(open);
-        if (!new LevelLookup(context::client).isKnownToEnable(CompatibilityLevel.Behavior.EVERY_WARNING_COUNTS))
-            counted.retainAll(vote == null ? Set.of() : listCountedAtEveryLevel(vote));
-        if (!counted.isEmpty()) throw fail(summarize(counted) + adviseKey(counted, vote));
-        context.terminal().say("From compatibility level 6, this dry run fails: " + summarize(open));
+        if (!open.isEmpty()) throw fail(summarize(open) + adviseKey(open, vote));
     }
 
     private void requireForecast(VoteResponse vote, List<CodedWarning> open) {
         if (vote.outcome().equals(VoteResponse.REJECTED)) throw fail(SafeText.of(vote.summary()));
-        boolean voted = vote.outcome().equals(VoteResponse.ACCEPTED);
-        CodedWarning missing = WarningCode.NO_VOTE.with(
-                voted ? "no forecast: the node has an earlier version" : SafeText.of(vote.summary()));
-        if ((voted && vote.forecast() != null) || acceptedIn(vote).test(missing)) return;
+        CodedWarning missing = WarningCode.NO_VOTE.with(SafeText.of(vote.summary()));
+        if (vote.outcome().equals(VoteResponse.ACCEPTED) || acceptedIn(vote).test(missing)) return;
         if (!vote.summary().startsWith(ABSTAINED)) throw fail(missing.message() + advise(List.of(missing)));
         // Accepting no-vote would also pass a dry run that reaches no instance.
         CodedWarning abstention = WarningCode.NOT_CHECKED.with(missing.message());
         if (!acceptedIn(vote).test(abstention))
             throw fail(abstention.message()
                     + advise(Stream.concat(Stream.of(abstention), open.stream()).toList()));
-    }
-
-    private static Set<CodedWarning> listCountedAtEveryLevel(VoteResponse vote) {
-        Set<CodedWarning> counted = new HashSet<>(ForecastText.listGaps(vote));
-        ForecastText.findKeyWarnings(vote).forEach((key, warning) -> {
-            if (key.warning()) counted.add(warning);
-        });
-        return counted;
     }
 
     /** An unknown code is not refused, because a newer node may send it. */

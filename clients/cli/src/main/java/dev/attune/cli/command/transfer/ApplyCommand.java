@@ -6,7 +6,6 @@ import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.cli.api.ApiClient;
-import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner;
 import dev.attune.cli.apply.ApplyPlanner.PruneRule;
@@ -29,7 +28,6 @@ import dev.attune.cli.mirror.SpringVerifier;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.ForecastText;
 import dev.attune.cli.repository.GitHistory;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Names;
@@ -286,7 +284,7 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
         if (context.json())
             context.terminal().print(CliJson.pretty(CliJson.tree(report(source, plan, result, vote, delivered))));
         plan.requireValid(environment, "nothing was applied");
-        if (vote != null) announce(vote, forecast, source);
+        if (vote != null) announce(vote, forecast);
         warnings.check(context, vote == null && !plan.changes().isEmpty() ? NOT_ASKED : vote);
         if (replaceSettings && result.isComplete()) {
             if (release) rules.store(true);
@@ -302,14 +300,13 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
                 .copySecrets(transfer.copiesSecrets())
                 // A check reports an emergency release or an older commit as the difference that it is.
                 .undoEmergency(check ? List.of("*") : transfer.undoEmergency())
-                .commit(new CommitOrder(source, content.checkout(), context.environment(), allowOlder || check));
+                .commit(new CommitOrder(content.checkout(), context.environment(), allowOlder || check));
     }
 
-    private void announce(VoteResponse vote, String summary, SourceClient source) {
-        if (!vote.outcome().equals(VoteResponse.REJECTED)) context.terminal().say(summary);
-        else if (new LevelLookup(source::client).get().enables(CompatibilityLevel.Behavior.DRY_RUN_VOTE_REFUSES))
+    private void announce(VoteResponse vote, String summary) {
+        if (vote.outcome().equals(VoteResponse.REJECTED))
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "The release would be refused: " + summary);
-        else context.terminal().say("attune: the release would be refused: " + summary);
+        context.terminal().say(summary);
     }
 
     private String readEnvironment() throws IOException {

@@ -18,7 +18,6 @@ import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.migration.SkippedFile;
 import dev.attune.config.format.Documents;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -96,18 +95,14 @@ final class CatalogMover {
             throw e;
         }
         String message = "Rename " + old + " to " + target;
-        boolean rulesFollow = context.enables(Behavior.RULES_FOLLOW_RENAME);
         // Before the files, so that no policy starts without its kill switch.
-        if (rulesFollow)
-            client.call(ApiRequest.of(
-                    "POST",
-                    old.path()
-                            .resolve("rules", "copy")
-                            .query("to", isEnvironment ? target.environment() : target.application())));
+        client.call(ApiRequest.of(
+                "POST",
+                old.path()
+                        .resolve("rules", "copy")
+                        .query("to", isEnvironment ? target.environment() : target.application())));
         if (!execute(source, plan, message)) return false;
-        ImportedRules rules = new ImportedRules(source, copy);
-        if (rulesFollow) rules.storeStricter();
-        else rules.store(true);
+        new ImportedRules(source, copy).storeStricter();
         if (deletion.isPresent() && !execute(oldSource, deletion.get(), message)) return false;
         remove(old);
         return true;
@@ -213,8 +208,7 @@ final class CatalogMover {
         // Without instances, the stages and guards of a rollout policy have nothing to judge.
         boolean skipsStages = hasNoInstances
                 && plan.changes().stream()
-                        .anyMatch(step -> !step.rolloutPolicy().isEmpty())
-                && context.enables(Behavior.RULES_FOLLOW_RENAME);
+                        .anyMatch(step -> !step.rolloutPolicy().isEmpty());
         PlanResult result = (skipsStages ? ApplyRollouts.immediate() : new ApplyRollouts())
                 .createExecutor(context, source, plan)
                 .execute(plan, message, true);

@@ -2,7 +2,6 @@ package dev.attune.cli.command.transfer;
 
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
-import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.PlanExecutor;
 import dev.attune.cli.apply.PlanResult;
@@ -11,7 +10,6 @@ import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.repository.GitHistory;
 import dev.attune.config.change.CommitAuthors;
 import dev.attune.config.record.Excerpts;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Release;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -28,7 +26,7 @@ import java.util.stream.Collectors;
  * The message and the authors of a change that may come from Git.
  *
  * @param text lists the commits in the form that {@link CommitAuthors} reads
- * @param authors who may not approve; empty below the level at which every node stores them
+ * @param authors who may not approve
  * @param gaps a sentence for each reason why further authors may be able to approve
  */
 record CommitMessage(String text, List<String> authors, List<String> gaps) {
@@ -50,9 +48,8 @@ record CommitMessage(String text, List<String> authors, List<String> gaps) {
         }
         List<String> gaps = new ArrayList<>();
         GitHistory.Authors authors = history.get().findAuthors(source.findReleasedCommit(owned, gaps::add), edited);
-        boolean stores = new LevelLookup(source::client).isKnownToEnable(CompatibilityLevel.Behavior.ALL_AUTHORS_COUNT);
         List<String> stored = authors.commits().keySet().stream()
-                .limit(stores ? CommitAuthors.AUTHORS_MAX : 0)
+                .limit(CommitAuthors.AUTHORS_MAX)
                 .map(each -> Excerpts.truncate(each, CommitAuthors.LENGTH_MAX - 1))
                 .toList();
         var details = new StringBuilder();

@@ -1,7 +1,6 @@
 package dev.attune.cli.command.transfer;
 
 import dev.attune.api.warnings.WarningCode;
-import dev.attune.cli.api.LevelLookup;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner.PruneRule;
 import dev.attune.cli.command.support.CommandContext;
@@ -11,7 +10,6 @@ import dev.attune.cli.migration.SourceFiles;
 import dev.attune.cli.migration.SourceSystem;
 import dev.attune.cli.repository.GitCheckout;
 import dev.attune.cli.repository.GitHistory;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Names;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,11 +39,6 @@ record FolderSource(
         GitCheckout checkout = GitCheckout.read(path);
         if (checkout.equals(GitCheckout.NONE) && isOutputOfJob())
             return GitCheckout.withoutCommit(WarningCode.GIT_UNREADABLE, path + " is outside the job's Git checkout.");
-        if (checkout.history().filter(GitHistory::modified).isPresent()
-                && !new LevelLookup(context::client).isKnownToEnable(CompatibilityLevel.Behavior.CHECKOUTS_KEEP_COMMIT))
-            return GitCheckout.withoutCommit(
-                    WarningCode.CHECKOUT_MODIFIED,
-                    "The checkout is modified, so its commit is ignored below compatibility level 6.");
         return checkout;
     }
 
@@ -56,7 +49,7 @@ record FolderSource(
     }
 
     private ImportedEnvironment readFiles() throws IOException {
-        ImportOptions chosen = options.options(environment, context);
+        ImportOptions chosen = options.options(environment);
         if (application == null)
             return options.form == SourceSystem.ATTUNE
                     ? SourceSystem.readUnambiguous(chosen, SourceFiles.read(path))
@@ -67,12 +60,7 @@ record FolderSource(
         SourceFiles files = SourceFiles.read(path);
         String name = Names.require("application", application);
         if (!SourceSystem.isExport(chosen, files)) return SourceSystem.readApplication(chosen, files, name);
-        if (context.enables(CompatibilityLevel.Behavior.EXPORTS_RECOGNIZED))
-            return SourceSystem.readUnambiguous(chosen, files).selectApplication(name);
-        return SourceSystem.readApplication(chosen, files, name)
-                .withWarning(WarningCode.EXPORT_AS_FOLDER.with(path.getFileName()
-                        + " is an export, but below compatibility level 6 its paths become file names in " + name
-                        + ". To restore it, apply it to " + environment + "."));
+        return SourceSystem.readUnambiguous(chosen, files).selectApplication(name);
     }
 
     @Override

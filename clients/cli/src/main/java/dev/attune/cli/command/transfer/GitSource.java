@@ -85,7 +85,7 @@ final class GitSource implements ApplySource {
     private ImportedEnvironment readFiles(Commit commit) throws IOException {
         SourceFiles files = SourceFiles.named(git.path.isEmpty() ? name(commit) : git.path + " of " + name(commit));
         branch.tree(commit).copy(git.prefix(), files);
-        return options.form.read(options.options(environment, context), files);
+        return options.form.read(options.options(environment), files);
     }
 
     private static String name(Commit commit) {

@@ -53,7 +53,7 @@ public final class ImportEnvironmentCommand extends BaseCommand implements Creat
     @Override
     public Integer call() throws IOException, InterruptedException {
         Path path = context.workingDirectory().resolve(source);
-        ImportedEnvironment imported = form.form.read(form.options(environment, context), path);
+        ImportedEnvironment imported = form.form.read(form.options(environment), path);
         if (!replaceSettings) imported = imported.withoutSchemaRemovals();
         SourceClient client = form.connect(context, environment, ImportSource.locate(path));
         ApplyPlan plan = new ApplyPlanner(client, imported, context.terminal())

@@ -1,9 +1,7 @@
 package dev.attune.cli.command.transfer;
 
-import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.migration.ImportOptions;
 import dev.attune.cli.migration.SourceSystem;
-import dev.attune.config.settings.CompatibilityLevel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -58,12 +56,5 @@ abstract class SourceOptions {
 
     ImportOptions options(String environment) {
         return new ImportOptions(environment, part, profiles, applications, renames, excludes);
-    }
-
-    /** Returns the options for the compatibility level of the cluster. */
-    ImportOptions options(String environment, CommandContext context) {
-        boolean onlyGivenProfiles =
-                form == SourceSystem.SPRING && !context.enables(CompatibilityLevel.Behavior.PROFILES_ADD);
-        return new ImportOptions(environment, part, profiles, applications, renames, excludes, onlyGivenProfiles);
     }
 }

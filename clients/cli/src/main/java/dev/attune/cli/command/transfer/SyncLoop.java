@@ -130,7 +130,7 @@ final class SyncLoop implements AutoCloseable {
     ApplyPlan plan(ImportedEnvironment imported, ApplyPlanner.PruneRule prune, GitCheckout checkout)
             throws IOException, InterruptedException {
         ApplyPlanner planner = new ApplyPlanner(source, imported, context.terminal())
-                .commit(new CommitOrder(source, checkout, context.environment(), false));
+                .commit(new CommitOrder(checkout, context.environment(), false));
         ApplyPlan plan = rollouts.planInTurn(context, source, () -> planner.plan(prune, true));
         imported.skipped().forEach(each -> report("left out " + each.path() + ": " + each.reason()));
         if (!plan.problems().isEmpty()) invalidFile = plan.problems().get(0).path();

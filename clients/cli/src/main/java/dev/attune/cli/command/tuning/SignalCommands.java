@@ -24,7 +24,6 @@ import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.Sparkline;
 import dev.attune.cli.output.Table;
-import dev.attune.config.settings.CompatibilityLevel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,7 +106,7 @@ public final class SignalCommands {
                     for (var each : metrics)
                         table.row(
                                 each.metric(),
-                                ApiWords.of(context).metricKind(requireNonNullElse(each.kind(), "no history")),
+                                ApiWords.metricKind(requireNonNullElse(each.kind(), "no history")),
                                 each.series(),
                                 each.instances(),
                                 String.join(",", each.labels()));
@@ -340,7 +339,7 @@ public final class SignalCommands {
     @Command(
             description = {
                 "Configure scrape targets and metric history. Attune records the history of the metrics that you select, even when nobody queries them.",
-                "Without options, the command prints the settings. An option replaces its own setting, and leaves the others as they are. Below compatibility level 3, it removes them."
+                "Without options, the command prints the settings. An option replaces its own setting, and leaves the others as they are."
             })
     static final class Settings extends BaseCommand implements CreatesNames {
         @Mixin
@@ -395,16 +394,13 @@ public final class SignalCommands {
                 if (answer.requests() != null) table.row("requests", answer.requests());
                 if (answer.work() != null) table.row("work", answer.work());
                 if (table.isEmpty()) return "no settings: the history of a metric starts with its first query\n";
-                if (context.printsForPeople()) return context.show(table);
-                // Earlier versions have no headings.
-                return table.text().replaceFirst(".*\n", "");
+                return context.show(table);
             });
             return 0;
         }
 
         private SignalSettingsRequest mergeOptions() {
-            if (clear || !context.enables(CompatibilityLevel.Behavior.METRIC_SETTINGS_MERGED))
-                return new SignalSettingsRequest(keep, targets, orEmpty(label), requests, work);
+            if (clear) return new SignalSettingsRequest(keep, targets, orEmpty(label), requests, work);
             SignalSettingsResponse stored = context.client()
                     .call(ApiRequest.get(which.path().resolve("settings")), SignalSettingsResponse.class)
                     .body();

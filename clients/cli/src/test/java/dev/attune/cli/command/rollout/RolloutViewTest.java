@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.cli.ExitCode;
-import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.output.CliJson;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -28,10 +27,8 @@ final class RolloutViewTest {
                 + "\"states\":{\"OFFERED\":3,\"APPLIED\":1},\"reason\":\"paused by ada\"}";
         var response = CliJson.read(CliJson.parse(rollout.getBytes(StandardCharsets.UTF_8)), RolloutResponse.class);
 
-        assertThat(RolloutView.line(response, ApiWords.READABLE))
+        assertThat(RolloutView.line(response))
                 .isEqualTo("rollout 7 rolling out at stage 2, paused (3 pending, 1 applied): paused by ada");
-        assertThat(RolloutView.line(response, ApiWords.VERBATIM))
-                .isEqualTo("rollout 7 STAGE stage 2 (paused) OFFERED=3 APPLIED=1: paused by ada");
     }
 
     @ParameterizedTest
@@ -46,19 +43,17 @@ final class RolloutViewTest {
         rollout.putObject("restart").put("pendingOnly", pendingOnly);
         var response = CliJson.read(rollout, RolloutResponse.class);
 
-        assertThat(RolloutView.line(response, ApiWords.READABLE)).isEqualTo("rollout 7 " + word);
-        assertThat(RolloutView.line(response, ApiWords.VERBATIM)).isEqualTo("rollout 7 " + phase);
+        assertThat(RolloutView.line(response)).isEqualTo("rollout 7 " + word);
     }
 
     @Test
-    void gracefulShutdowns_areLeftForPeople_andLostForScripts() {
+    void gracefulShutdowns_areLeftAndNotLost() {
         var rollout =
                 CliJson.object().put("number", 7).put("phase", "COMMITTED").put("left", 2);
         rollout.putObject("states").put("APPLIED", 2).put("LOST", 3);
         var response = CliJson.read(rollout, RolloutResponse.class);
 
-        assertThat(RolloutView.line(response, ApiWords.READABLE)).endsWith("(2 applied, 1 lost, 2 left)");
-        assertThat(RolloutView.line(response, ApiWords.VERBATIM)).endsWith("APPLIED=2 LOST=3");
+        assertThat(RolloutView.line(response)).endsWith("(2 applied, 1 lost, 2 left)");
     }
 
     @Test
@@ -72,13 +67,11 @@ final class RolloutViewTest {
                 """;
         var response = CliJson.read(CliJson.parse(rollout.getBytes(StandardCharsets.UTF_8)), RolloutResponse.class);
 
-        assertThat(RolloutView.describeChecks(response, ApiWords.READABLE))
+        assertThat(RolloutView.describeChecks(response))
                 .containsExactly(
                         "  stage 1 passed: no guard found a problem",
                         "    errors       ok           margin +50.0 %: within the margin",
                         "  stage 2 inconclusive: no data");
-        assertThat(RolloutView.describeChecks(response, ApiWords.VERBATIM))
-                .endsWith("  stage 2 judged UNDECIDED: inconclusive: no data");
     }
 
     @Test

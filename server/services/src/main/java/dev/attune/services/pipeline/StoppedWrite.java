@@ -81,6 +81,12 @@ public record StoppedWrite(
         ATTUNE
     }
 
+    /** Creates the stop of a rollout whose stopper is unknown. */
+    public static StoppedWrite ofRollout(FileMove move, long rollout, String reason) {
+        String origin = "from rollout " + rollout + quote(reason, 1);
+        return new StoppedWrite(move.file(), Kind.ROLLOUT, move.before(), move.after(), origin, null, null);
+    }
+
     private static StoppedWrite ofReplacement(Coordinate file, Kind kind, long before, long after, String origin) {
         return new StoppedWrite(file, kind, before, after, origin, null, null);
     }
@@ -99,7 +105,7 @@ public record StoppedWrite(
                 : Stopper.ATTUNE;
     }
 
-    static KeyRange of(Coordinate file) {
+    public static KeyRange of(Coordinate file) {
         return KeyRange.prefix(SystemKeys.of(FOLDER + file + " "));
     }
 
@@ -111,7 +117,7 @@ public record StoppedWrite(
         return SystemKeys.of(FOLDER + file + " " + kind + " " + before + " " + after);
     }
 
-    private Operation store() {
+    public Operation store() {
         return Operation.Put.of(key(), Records.write(this));
     }
 

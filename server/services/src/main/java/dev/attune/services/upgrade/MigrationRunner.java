@@ -25,8 +25,10 @@ public final class MigrationRunner {
     public void run() {
         int level = StoredLevel.read(range -> store.range(range, ReadLevel.LINEARIZABLE))
                 .number();
-        if (level >= 6) return;
         Migration migration = new Migration(store, audit, level);
+        // A cluster that was raised to level 6 can still have these records.
+        new StoppedValuesStep().run(migration);
+        if (level >= 6) return;
         for (MigrationStep each : steps) each.run(migration);
         store.run(new Operation.Txn(List.of(), List.of(StoredLevel.put(CompatibilityLevel.NEWEST)), List.of()));
     }

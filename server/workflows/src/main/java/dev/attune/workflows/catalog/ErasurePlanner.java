@@ -54,7 +54,6 @@ final class ErasurePlanner {
             "rejection",
             "settings/file",
             "signals",
-            "stopped",
             "stopped-write",
             "token-cut-off",
             "tune/budget",

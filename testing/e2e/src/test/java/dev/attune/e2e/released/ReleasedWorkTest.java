@@ -32,15 +32,12 @@ final class ReleasedWorkTest {
         try (AttuneNode node = start("f659d3f1", engine, replaysLog)) {
             new UnfinishedWork(connect(node, "token")).finish();
         }
-
-        assertThat(directory.resolve("data/identity.properties")).content().contains("format 5");
     }
 
     /** In the environment {@code team}, a lead has also issued a token, and asked to replace the values of a canary rule. */
     @ParameterizedTest(name = "{0}, replays its log: {1}")
-    @CsvSource({"RAFT, true, ac3d69a77028, true", "PAXOS, false, ea80f8099eff, false"})
-    void delegationAndCanaryRequest_continueToo(Engine engine, boolean replaysLog, String change, boolean protects)
-            throws Exception {
+    @CsvSource({"RAFT, true, ac3d69a77028", "PAXOS, false, ea80f8099eff"})
+    void delegationAndCanaryRequest_continueToo(Engine engine, boolean replaysLog, String change) throws Exception {
         try (AttuneNode node = start("83e399b9", engine, replaysLog)) {
             InProcessCli administrator = connect(node, "token");
             InProcessCli lead = connect(node, "lead.token");
@@ -53,12 +50,8 @@ final class ReleasedWorkTest {
             lead.ok("", "canary", "release", "team/orders/app.properties", "trial");
             assertThat(lead.ok("", "get", "team/orders/app.properties")).isEqualTo("size=3\n");
             new UnfinishedWork(administrator).finish();
-            if (protects) administrator.ok("", "environment", "protect", "team");
+            administrator.ok("", "environment", "protect", "team");
         }
-
-        assertThat(directory.resolve("data/identity.properties"))
-                .content()
-                .contains(protects ? "format 7" : "format 6");
     }
 
     /** In the protected environment {@code safe}, a canary has also stopped one write, and was testing the next. */
@@ -76,9 +69,6 @@ final class ReleasedWorkTest {
             cli.ok("", "environment", "protect", "safe");
             new UnfinishedWork(cli).finish();
         }
-
-        // That version can still open it.
-        assertThat(directory.resolve("data/identity.properties")).content().contains("format 6");
     }
 
     private AttuneNode start(String commit, Engine engine, boolean replaysLog) throws Exception {

@@ -33,12 +33,4 @@ public record DeliveryDefaults(
     public WriteStrategy strategyOrDefault() {
         return strategy == null ? WriteStrategy.CHECKED : strategy;
     }
-
-    /** Returns the strategy that applies at a level. */
-    public WriteStrategy strategyAt(CompatibilityLevel level) {
-        if (strategy != null) return strategy;
-        return protect || level.enables(CompatibilityLevel.Behavior.CHECKED_DELIVERY)
-                ? WriteStrategy.CHECKED
-                : WriteStrategy.IMMEDIATE;
-    }
 }

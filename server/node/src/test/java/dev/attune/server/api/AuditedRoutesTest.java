@@ -127,7 +127,6 @@ final class AuditedRoutesTest {
             Map.entry("pauseRollout", "rollout.pause"),
             Map.entry("resumeRollout", "rollout.resume"),
             Map.entry("promoteRollout", "rollout.stage"),
-            Map.entry("rollbackRollout", "rollout.start"),
             Map.entry("abortRollout", "rollout.rolling-back"),
             Map.entry("pausePolicy", "tune.pause"),
             Map.entry("resumePolicy", "tune.resume"),

@@ -1,20 +1,14 @@
 package dev.attune.services.pipeline;
 
-import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.format.Document;
 import dev.attune.config.layers.InverseEdit;
 import dev.attune.config.layers.KeyMerge;
 import dev.attune.config.layers.KeySet;
-import dev.attune.config.release.Pointer;
-import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.StoredRelease;
-import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.files.FileSnapshot;
-import dev.attune.services.memory.NodeLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -61,26 +55,5 @@ public final class QueuedEdits {
 
     private static AttuneException refuse(String message) {
         return new AttuneException(ErrorCode.CONFLICT, message);
-    }
-
-    /** Below compatibility level 6, a queued rollout replaces whole files. This warns of the values of running rollouts that it lacks. */
-    public static void warnOfReplaced(ReleaseGate.AdmittedPlan plan, CompatibilityLevel level) {
-        if (level.enables(CompatibilityLevel.Behavior.RELEASES_STORE_EDIT)) return;
-        for (Plan.PlannedEdit each : plan.unwrap().files()) {
-            FileSnapshot file = each.snapshot();
-            RolloutLock lock = file.pointer().map(Pointer::hold).orElse(null);
-            NextContent content = each.resolved().content();
-            if (lock == null || lock.former() == 0 || lock.release() == 0 || content == null) continue;
-            Document former = file.parse(file.readRelease(lock.former()));
-            Document running = file.parse(file.readRelease(lock.release()));
-            Document next = Document.storedOrBinary(
-                    file.file().file(), content.format(), content.bytes(), NodeLimits.parsing());
-            KeySet lost = KeySet.between(former, running).without(KeySet.between(former, next));
-            if (!lost.isEmpty())
-                RequestWarnings.add(
-                        WarningCode.QUEUE_REVERTS,
-                        "This rollout will revert " + lost + " of " + file.file() + ", which rollout " + lock.rollout()
-                                + " is changing. From compatibility level 6 on, those values stay.");
-        }
     }
 }

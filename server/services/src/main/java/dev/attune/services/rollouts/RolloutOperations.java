@@ -12,7 +12,6 @@ import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.EnvironmentSettings;
-import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.Json;
 import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.MemoryPool;
@@ -39,7 +38,6 @@ import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.audit.Audit;
-import dev.attune.services.checks.ContentFeatures;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -52,8 +50,6 @@ import dev.attune.services.outcomes.RolloutHistory;
 import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
-import dev.attune.services.pipeline.EditResolver;
-import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.ReleaseGate;
 import dev.attune.services.pipeline.WriteChecks;
@@ -175,18 +171,6 @@ public final class RolloutOperations {
         pipeline.checks().runAfterStart(record);
     }
 
-    List<FileEdit> planUndo(RolloutRecord record) {
-        return new EditResolver(pipeline)
-                .selectRemaining(record.plan().files()).stream()
-                        .map(each -> FileEdit.undo(each.file(), each.before(), each.after()))
-                        .toList();
-    }
-
-    /** Returns the strategy of the writes that name none. */
-    WriteStrategy findDefaultStrategy(String environment) {
-        return readDelivery(environment).strategyAt(reads.compatibilityLevel());
-    }
-
     private DeliveryDefaults readDelivery(String environment) {
         return reads.one(EnvironmentSettings.key(environment), ReadLevel.LINEARIZABLE)
                 .map(stored -> EnvironmentSettings.decode(stored.value()))
@@ -288,7 +272,6 @@ public final class RolloutOperations {
         if (text.isEmpty()) return;
         Set<String> applications = new TreeSet<>();
         load.items().forEach(each -> applications.add(each.file().application()));
-        ContentFeatures.requirePolicyFields(reads, text);
         Guarded guarded = new Guarded(applications, text);
         if (!checked.contains(guarded)) dependencies.guards.check(environment, applications, text);
         checked.add(guarded);

@@ -75,13 +75,6 @@ public final class RolloutRoutes implements Routes {
                 .query("since", "only those that changed after this revision, of an answer before; without notAsked")
                 .returns(200, RolloutInstanceList.class)
                 .summary("What each targeted instance did, and which connected ones are not asked."));
-        table.add(Route.post(ONE + "/rollback", Permission.PUBLISH, "rollbackRollout", this::rollBack)
-                .query("message", "why, in your words")
-                .query("strategy", "checked, immediate or atomic; the default of the environment when absent")
-                .headers(ApiHeader.WARNING)
-                .needs(Verb.ROLLBACK)
-                .returns(201, RolloutInfo.class)
-                .summary("Returns all files of a completed rollout to their former releases, by a new rollout."));
         command(table, RolloutControl.Kind.PAUSE, "pauseRollout", "Goes no further; still goes back by itself.");
         command(table, RolloutControl.Kind.RESUME, "resumeRollout", "Goes on.");
         command(table, RolloutControl.Kind.PROMOTE, "promoteRollout", "Begins the next stage at once.");
@@ -116,16 +109,6 @@ public final class RolloutRoutes implements Routes {
         RolloutRequest how = reader.toRequest(message);
         return rollouts.start(
                 request.principal(), environment, how, reader.toEdits(environment), Intent.isDeclaredIn(request));
-    }
-
-    private Reply rollBack(Request request) {
-        RolloutRecord started = rollouts.rollBack(
-                request.principal(),
-                environment(request),
-                number(request),
-                request.query("strategy").orElse(null),
-                FileRequests.message(request));
-        return Reply.json(201, RolloutJson.record(started));
     }
 
     /** Starts a rollout, and waits for its end if the request asks for that. */

@@ -3,7 +3,6 @@ package dev.attune.services.rollouts;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.rollouts.StageAssessment;
-import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.instance.FleetView;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -12,7 +11,6 @@ import dev.attune.rollout.coordinate.RolloutControl;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.record.InstanceRef;
-import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.outcomes.RolloutHistory;
@@ -23,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Starts, reads and controls rollouts for callers. A caller needs the permission on every file of a rollout, and lists
@@ -51,37 +48,6 @@ public final class RolloutService {
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT,
                     "files: " + files.size() + " (expected: 1.." + RolloutPlan.FILES_MAX + ")");
-        return begin(caller, environment, how, files, intended);
-    }
-
-    /**
-     * Undoes the keys of a committed rollout, by a new rollout. Deleting a file that the rollout
-     * created needs the permissions of a deletion. Fails with {@code CONFLICT} if one of them has changed since.
-     *
-     * @param strategy null for the default of the environment
-     */
-    RolloutRecord rollBack(
-            Principal caller, String environment, long number, @Nullable String strategy, String message) {
-        Rollout rollout = requireAllowed(caller, Verb.ROLLBACK, environment, number);
-        if (!rollout.record().kind().changesFiles())
-            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "This rollout changed no file.");
-        if (rollout.record().phase() != Phase.COMMITTED)
-            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "Only a completed rollout can be rolled back.");
-        String word =
-                strategy == null ? rollouts.findDefaultStrategy(environment).word() : strategy;
-        RolloutRequest how = new RolloutRequestReader(
-                        new StartRolloutRequest(null, null, word, null, null, null, null, null, null, null))
-                .toRequest(message);
-        return begin(
-                caller,
-                environment,
-                how.with(how.strategy(), rollout.record().plan().restarts()),
-                rollouts.planUndo(rollout.record()),
-                false);
-    }
-
-    private RolloutRecord begin(
-            Principal caller, String environment, RolloutRequest how, List<FileEdit> files, boolean intended) {
         for (FileEdit each : files)
             if (each instanceof FileEdit.RollBack) caller.require(each.file(), Verb.ROLLBACK);
             else caller.require(each.file(), Verb.EDIT, Verb.RELEASE);

@@ -137,9 +137,6 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.click("Roll back");
         browser.confirm("Roll back");
         for (String file : List.of("a.yaml", "b.yaml")) awaitContent("envs/dev/apps/pair/files/" + file, "v: 1\n");
-        assertThat(rest().send("POST", "/api/v1/" + rollout + "/rollback", "").statusCode())
-                .as("after a newer release")
-                .isEqualTo(409);
     }
 
     @Test

@@ -99,7 +99,7 @@ final class MergedWritesTest extends VotingFixture {
         ok("set " + file + " size 2");
         end("advance");
 
-        rest().call("POST", "/api/v1/envs/" + environment + "/rollouts/1/rollback", "");
+        rest().call("POST", "/api/v1/envs/" + environment + "/undo?rollout=1", "");
 
         awaitFleet("2 old on", "2 old on");
     }

@@ -101,10 +101,7 @@ final class WriteRulesTest extends SharedNodeFixture {
                                 node.cli(),
                                 "change rollback " + environment + " "
                                         + changes(environment, "RELEASED").get(0))),
-                Named.of(
-                        "POST /rollouts/1/rollback",
-                        environment -> send("POST", environment + "/rollouts/1/rollback", "")
-                                + send("GET", environment + "/rollouts/2?wait=60", "")));
+                route("POST", "/undo?rollout=1", ""));
     }
 
     /** A canary rule gets no vote, so its instance reports the rejection only later. */

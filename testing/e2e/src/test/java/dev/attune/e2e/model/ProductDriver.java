@@ -193,7 +193,7 @@ final class ProductDriver {
             case UNDO_REQUEST ->
                 ended.map(HistoryPage.Origin::change).map(id -> "/changes/" + id + "/rollback" + options);
             case UNDO_ROLLOUT ->
-                ended.map(HistoryPage.Origin::rollout).map(number -> "/rollouts/" + number + "/rollback" + options);
+                ended.map(HistoryPage.Origin::rollout).map(number -> "/undo" + options + "&rollout=" + number);
             default -> row.map(each -> "/undo" + options + "&write=" + each.revision());
         };
     }

@@ -74,10 +74,6 @@ final class UndoModel {
 
         Write undo = writes.planRestoring(step, apps, values, writes.observed.stableOrder(layers), write.before);
         if (undo.keys().isEmpty() && writes.mayRefuse("a rollback that changes no value")) return Outcome.NOTHING_TO_DO;
-        if (step.kind() == StepKind.UNDO_ROLLOUT
-                && !writes.listHolding(undo).isEmpty()
-                && writes.mayRefuse("the rollback of a rollout whose keys another one holds"))
-            return Outcome.HELD_BY_ROLLOUT;
         boolean last = apps.stream()
                 .allMatch(app -> reversesLastWrite(undo, app)
                         && values.keySet()

@@ -118,7 +118,6 @@ final class ReleasedRolloutTest {
 
         ok("canary release " + FILE + " trial");
         assertThat(ok("get " + FILE)).isEqualTo(TEXT.formatted("on", "new", 200, 5, 3));
-        assertThat(directory.resolve("data/identity.properties")).content().contains("format 4");
     }
 
     @Test
@@ -134,7 +133,7 @@ final class ReleasedRolloutTest {
         commitRollout();
         awaitFleet("new", "new", 2);
 
-        RestClient.of(cli.endpoints()).withToken(TOKEN).call("POST", "/api/v1/envs/prod/rollouts/1/rollback", "");
+        RestClient.of(cli.endpoints()).withToken(TOKEN).call("POST", "/api/v1/envs/prod/undo?rollout=1", "");
 
         awaitFleet("old", "old", 2);
     }

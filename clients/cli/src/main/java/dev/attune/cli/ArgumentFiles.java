@@ -1,5 +1,6 @@
 package dev.attune.cli;
 
+import dev.attune.cli.command.instances.ExecCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +19,7 @@ final class ArgumentFiles {
     private @Nullable OptionSpec pendingOption;
     private int position;
     private boolean optionsEnded;
+    private boolean afterCommandName;
 
     private ArgumentFiles(CommandLine root) {
         command = root;
@@ -77,8 +79,9 @@ final class ArgumentFiles {
         } else if (subcommand != null) {
             command = subcommand;
             position = 0;
-        } else {
+        } else if (!(afterCommandName && command.isStopAtPositional() && ExecCommand.isAddress(word))) {
             position++;
         }
+        afterCommandName = subcommand != null;
     }
 }

@@ -84,8 +84,7 @@ public final class AttuneCli {
         configure(commands, terminal);
         commands.setExecutionExceptionHandler((failure, command, parsed) -> fail(failure, terminal, parsed));
         commands.setExpandAtFiles(false);
-        int exit =
-                commands.execute(ArgumentFiles.expand(commands, ExecCommand.expandAddress(arguments), terminal::say));
+        int exit = commands.execute(ArgumentFiles.expand(commands, arguments, terminal::say));
         terminal.out().flush();
         return exit;
     }
@@ -108,8 +107,7 @@ public final class AttuneCli {
         HelpLayout.apply(commands);
         commands.setParameterExceptionHandler(new ArgumentErrors(terminal, ExitCode.USAGE.number()));
         CommandLine exec = commands.getSubcommands().get("exec");
-        // What follows the program's name is the program's, even when it looks like ours.
-        if (exec != null) exec.setStopAtPositional(true);
+        if (exec != null) ExecCommand.configureParser(exec);
     }
 
     private static int fail(Exception failure, Terminal terminal, ParseResult parsed) {

@@ -27,7 +27,7 @@ public final class CliTraining {
             "get a/b/c -o json",
             "list a/b",
             "history a/b/c",
-            "delete a/b/c",
+            "file delete a/b/c",
             "cluster transfer a",
             "get --unknown");
     private static final String BODY = "{\"a\":[1,true,\"text\"]}";

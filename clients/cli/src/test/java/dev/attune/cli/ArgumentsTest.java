@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What people read when a command line is not right. */
 final class ArgumentsTest {
@@ -64,9 +66,31 @@ final class ArgumentsTest {
 
     @Test
     void applicationIsMissing_isToldWithItsForm() {
-        assertThat(refused("env")).contains("ENV/APP");
+        assertThat(refused("application", "variables")).contains("ENV/APP");
         assertThat(refused("exec", "ls")).contains("ENV/APP");
-        assertThat(refused("env", "prod")).contains("ENV/APP");
-        assertThat(refused("env", "prod/orders", "--env", "test")).contains("different applications");
+        assertThat(refused("application", "variables", "prod")).contains("ENV/APP");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "delete a/b/c, file delete",
+        "export prod a.zip, did you mean environment export?",
+        "settings env prod, environment settings",
+        "env prod/orders, unknown command 'env'",
+        "follow prod a.git --once, unknown command 'follow'",
+        "gray promote a/b/c rule, unknown command 'gray'",
+        "canary promote a/b/c rule, unknown command 'promote'",
+        "cluster promote n1, unknown command 'promote'",
+        "cluster level 6, unknown command 'level'",
+        "rollout promote prod 1, unknown command 'promote'",
+        "prom staging prod, unknown command 'prom'",
+        "set a/b/c key --cluster=east, unknown option --cluster",
+        "put a/b/c --base 1, unknown option --base",
+        "put a/b/c --if-rel 1, unknown option --if-rel",
+        "release prod --set a/b:c=1 --strategy progressive, --strategy",
+        "exec --env prod --app orders ls, unknown option --env"
+    })
+    void nameOfNoCommandOrOption_isNotReadAsAnother(String line, String message) {
+        assertThat(refused(line.split(" ", -1))).contains(message);
     }
 }

@@ -44,7 +44,6 @@ import dev.attune.cli.command.rollout.RolloutCommands;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
-import dev.attune.cli.command.support.FormerNames;
 import dev.attune.cli.command.support.GlobalOptions;
 import dev.attune.cli.command.support.HelpLayout;
 import dev.attune.cli.command.support.HelpTopicCommand;
@@ -52,16 +51,12 @@ import dev.attune.cli.command.transfer.ApplyCommand;
 import dev.attune.cli.command.transfer.CatalogCommands;
 import dev.attune.cli.command.transfer.CommitCommand;
 import dev.attune.cli.command.transfer.ExportCommand;
-import dev.attune.cli.command.transfer.FollowCommand;
-import dev.attune.cli.command.transfer.ImportEnvironmentCommand;
-import dev.attune.cli.command.transfer.MirrorCommand;
 import dev.attune.cli.command.transfer.ValidateCommand;
 import dev.attune.cli.command.tuning.SignalCommands;
 import dev.attune.cli.command.tuning.TuneCommands;
 import dev.attune.model.AttuneVersion;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import picocli.CommandLine;
@@ -71,20 +66,8 @@ import picocli.CommandLine.Mixin;
 /** The tree of commands. */
 public final class CommandTree {
     private static final List<CommandName> COMMANDS = List.of(CommandName.values());
-    private static final Map<String, List<String>> ALIASES = Map.of(
-            "impact",
-            List.of("blast"),
-            "prune",
-            List.of("retention"),
-            "application",
-            List.of("app"),
-            "canary",
-            List.of("gray"),
-            "metrics",
-            List.of("signals"));
-    /** The commands that help omits, besides those that have moved. */
-    private static final Set<String> HIDDEN =
-            Set.of("settings", "simulate", "import-env", "follow", "mirror", HelpLayout.GLOBAL_OPTIONS);
+    /** The commands that help omits. */
+    private static final Set<String> HIDDEN = Set.of("simulate", HelpLayout.GLOBAL_OPTIONS);
     /** The commands that describe other commands. */
     private static final Set<String> NEED_ALL = Set.of("help", "completion");
 
@@ -136,8 +119,7 @@ public final class CommandTree {
             CommandLine.Model.CommandSpec spec = command.getCommandSpec();
             if (spec.userObject() instanceof ProgramCommand)
                 List.copyOf(spec.options()).forEach(spec::remove);
-            spec.usageMessage()
-                    .hidden(HIDDEN.contains(spec.name()) || FormerNames.MOVED.containsKey(spec.qualifiedName()));
+            spec.usageMessage().hidden(HIDDEN.contains(spec.name()));
         }
         BaseCommand.bind(root, context);
         return root;
@@ -153,9 +135,7 @@ public final class CommandTree {
         SET,
         UNSET,
         EDIT,
-        VALIDATE,
         PROMOTE,
-        EFFECTIVE,
         RELEASE,
         ROLLOUT,
         RESTART,
@@ -163,16 +143,11 @@ public final class CommandTree {
         TUNE,
         CANARY,
         FILE,
-        SETTINGS,
         LIST,
         HISTORY,
         DIFF,
         ROLLBACK,
         REPEAT,
-        DELETE,
-        IMPORT,
-        WATCH,
-        ENV,
         EXEC,
         AGENT,
         KV,
@@ -184,21 +159,11 @@ public final class CommandTree {
         GROUP,
         TRUST,
         INSTANCES,
-        IMPACT,
-        UNUSED,
         METRICS,
-        SEARCH,
         ENVIRONMENT,
         APPLICATION,
         CONTEXT,
         APPLY,
-        EXPORT,
-        IMPORT_ENV,
-        FOLLOW,
-        MIRROR,
-        COMMIT,
-        PRUNE,
-        PURGE,
         SECRET,
         AUDIT,
         NOTIFY,
@@ -208,11 +173,11 @@ public final class CommandTree {
         HELP;
 
         String word() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return name().toLowerCase(Locale.ROOT);
         }
 
         List<String> aliases() {
-            return ALIASES.getOrDefault(word(), List.of());
+            return this == APPLICATION ? List.of("app") : List.of();
         }
 
         boolean isCalled(String name) {
@@ -231,9 +196,7 @@ public final class CommandTree {
             case SET -> new KeyCommands.SetKey();
             case UNSET -> new KeyCommands.UnsetKey();
             case EDIT -> new EditCommand();
-            case VALIDATE -> new ValidateCommand();
             case PROMOTE -> new PromoteCommand();
-            case EFFECTIVE -> new EffectiveCommand();
             case RELEASE -> new ReleaseCommand();
             case RESTART -> new RestartCommand();
             case ROLLOUT -> RolloutCommands.create();
@@ -241,16 +204,11 @@ public final class CommandTree {
             case TUNE -> TuneCommands.create();
             case CANARY -> CanaryCommands.create();
             case FILE -> createFileGroup();
-            case SETTINGS -> SettingsCommands.create();
             case LIST -> new ListCommand();
             case HISTORY -> new HistoryCommand();
             case DIFF -> new DiffCommand();
             case ROLLBACK -> new RollbackCommand();
             case REPEAT -> new RepeatCommand();
-            case DELETE -> new DeleteCommand();
-            case IMPORT -> new ImportCommand();
-            case WATCH -> new WatchCommand();
-            case ENV -> new EnvCommand();
             case EXEC -> new ExecCommand();
             case AGENT -> new AgentCommand();
             case KV -> KvCommands.create();
@@ -262,21 +220,11 @@ public final class CommandTree {
             case TRUST -> TrustCommands.create();
             case GROUP -> GroupCommands.create();
             case INSTANCES -> new InstanceCommands.Instances();
-            case IMPACT -> new InstanceCommands.Impact();
-            case UNUSED -> new InstanceCommands.Unused();
             case METRICS -> SignalCommands.create();
-            case SEARCH -> new SearchCommand();
             case ENVIRONMENT -> createEnvironmentGroup();
             case APPLICATION -> createApplicationGroup();
             case CONTEXT -> ContextCommands.create();
             case APPLY -> new ApplyCommand();
-            case EXPORT -> new ExportCommand();
-            case IMPORT_ENV -> new ImportEnvironmentCommand();
-            case FOLLOW -> new FollowCommand();
-            case MIRROR -> new MirrorCommand();
-            case COMMIT -> new CommitCommand();
-            case PRUNE -> new PruneCommand();
-            case PURGE -> new PurgeCommand();
             case SECRET -> SecretCommands.create();
             case AUDIT -> AuditCommands.create();
             case NOTIFY -> NotifyCommands.create();

@@ -53,14 +53,6 @@ public record ImportedEnvironment(
         warnings = List.copyOf(warnings);
     }
 
-    /** Returns a copy in which the files without a schema keep the schema that they have in the target environment. */
-    public ImportedEnvironment withoutSchemaRemovals() {
-        if (settings == null) return this;
-        Map<String, DesiredSettings> kept = new LinkedHashMap<>(settings);
-        kept.replaceAll((file, own) -> own.withoutSchemaRemoval());
-        return new ImportedEnvironment(from, files, kept, rules, skipped, notes, origins, refused, warnings);
-    }
-
     /** Returns whether the source has this path, or a folder above it, although it was not imported. */
     public boolean leavesOut(String path) {
         return Stream.concat(skipped.stream(), refused.stream())

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** The systems whose exports can be imported. */
 public enum SourceSystem {
-    /** {@code application/cluster/file}, as {@code attune export} writes it. */
+    /** {@code application/cluster/file}, as {@code attune environment export} writes it. */
     ATTUNE,
     /** The export of Apollo's portal. */
     APOLLO,

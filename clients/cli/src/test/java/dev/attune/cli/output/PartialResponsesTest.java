@@ -31,8 +31,8 @@ class PartialResponsesTest {
     @ValueSource(
             strings = {
                 "instances prod/orders",
-                "impact prod/orders/a.yaml",
-                "unused prod/orders",
+                "file impact prod/orders/a.yaml",
+                "application unused prod/orders",
                 "rollout show prod 1 -o json"
             })
     void missingNode_isNamedOnce(String command) throws IOException {
@@ -41,7 +41,13 @@ class PartialResponsesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"search size", "search size -o json", "rollout list prod", "rollout show prod 1 -o json"})
+    @ValueSource(
+            strings = {
+                "file search size",
+                "file search size -o json",
+                "rollout list prod",
+                "rollout show prod 1 -o json"
+            })
     void truncatedList_saysSo(String command) throws IOException {
         assertThat(run(command, "")).doesNotContain("incomplete");
         assertThat(run(command, "\"truncated\": true")).containsOnlyOnce("warning: The list is incomplete");

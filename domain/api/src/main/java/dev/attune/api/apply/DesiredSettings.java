@@ -25,11 +25,6 @@ public record DesiredSettings(
         return new DesiredSettings(shared, owner, replaced, schema, format, environmentKeys);
     }
 
-    /** Returns a copy that keeps the stored schema instead of removing it. */
-    public DesiredSettings withoutSchemaRemoval() {
-        return "".equals(schema) ? new DesiredSettings(shared, owner, tags, null, format, environmentKeys) : this;
-    }
-
     public DesiredSettings withFormat(String replaced) {
         return new DesiredSettings(shared, owner, tags, schema, replaced, environmentKeys);
     }

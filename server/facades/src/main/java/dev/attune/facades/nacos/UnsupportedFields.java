@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 
 /** The parameters and gRPC fields that Nacos acts on and Attune does not. A request that sets one is refused. */
 final class UnsupportedFields {
-    private static final String CANARY = "a canary rule of the file, see attune gray --help";
+    private static final String CANARY = "a canary rule of the file, see attune canary --help";
 
     /** The alternative for each field. */
     private static final Map<String, String> ALL = Collections.unmodifiableMap(new TreeMap<>(Map.of(
@@ -18,10 +18,10 @@ final class UnsupportedFields {
             "schema", "a JSON Schema, see attune file settings --help",
             "grayName", CANARY,
             "grayRuleExp", CANARY,
-            "export", "attune export",
-            "exportV2", "attune export",
+            "export", "attune environment export",
+            "exportV2", "attune environment export",
             "import", "attune apply --from nacos",
-            "clone", "attune export, then attune apply",
+            "clone", "attune environment export, then attune apply",
             "delType", "one request for each dataId")));
 
     private UnsupportedFields() {}
@@ -43,7 +43,7 @@ final class UnsupportedFields {
         });
         // In a read, the tag is a label of the client.
         if (write && !fields.apply("tag").isEmpty())
-            throw refuse("tag", "a gray rule of the file for the label tag, see attune gray --help");
+            throw refuse("tag", "a gray rule of the file for the label tag, see attune canary --help");
     }
 
     private static AttuneException refuse(String name, String alternative) {

@@ -5,7 +5,7 @@ import dev.attune.services.problems.ProblemScope;
 /**
  * An application whose instance has subscribed with a token.
  *
- * @param follower whether the instance only receives updates, as {@code attune watch} does
+ * @param follower whether the instance only receives updates, as {@code attune application watch} does
  */
 public record TokenUse(String environment, String application, String tokenId, String tokenName, boolean follower) {
     String address() {

@@ -102,7 +102,7 @@ public final class UnusableSecrets {
                 ? "the mask " + SecretSyntax.MASK + " instead of a secret (expected: the value written as {secret}…)"
                 : "an encrypted value that cannot be decrypted for this file. It is truncated, belongs to another"
                         + " environment or application, or needs a key that is not in this node's secret-keys (expected:"
-                        + " the value written as {secret}…; attune export and attune apply copy secrets)";
+                        + " the value written as {secret}…; attune environment export and attune apply copy secrets)";
         String name = Secrets.locate(document, piece.text, piece.offset);
         if (piece.offset == ESCAPED) return new AttuneException(ErrorCode.INVALID_ARGUMENT, name + ": " + problem);
         return TextPosition.of(document.text(), piece.offset)

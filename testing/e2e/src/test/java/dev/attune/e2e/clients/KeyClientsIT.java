@@ -204,7 +204,7 @@ final class KeyClientsIT {
             await().atMost(SOON).until(key, text -> text.contains("open: ${HOME}"));
             attune.run("set", file, "open", "late");
             await().atMost(SOON).until(key, text -> text.contains("open: late"));
-            attune.run("delete", file);
+            attune.run("file", "delete", file);
             await().atMost(SOON).until(key, text -> text.startsWith("HTTP/1.1 404"));
         }
     }

@@ -48,7 +48,7 @@ final class MirrorIT {
         String[] words = {
             "--timeout",
             "120",
-            "mirror",
+            "apply",
             "copy",
             "http://" + centre.facades().get(0),
             "--from",
@@ -57,7 +57,7 @@ final class MirrorIT {
             "credential",
             "--token-file",
             directory.resolve("own").toString(),
-            "--once"
+            "--prune"
         };
         int exit = AttuneCli.run(
                 words,

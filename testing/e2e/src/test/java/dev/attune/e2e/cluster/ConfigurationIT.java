@@ -68,16 +68,17 @@ class ConfigurationIT {
     @Test
     void files_are_shared_changed_tried_out_and_guarded_over_the_command_line() throws Exception {
         ok("x: 1\nhost: db\n", "put", "prod/shared/common.yaml");
-        ok("", "settings", "file", "prod/shared/common.yaml", "--public", "true", "--owner", "ada", "--tag", "base");
+        ok("", "file", "settings", "prod/shared/common.yaml", "--public", "true", "--owner", "ada", "--tag", "base");
         ok(
                 "attune.import: shared/common.yaml\npool: {size: 8}\nurl: db://${host}\npassword: '{secret}s3cret'\n",
                 "put",
                 "prod/orders/app.yaml");
-        assertThat(ok("", "effective", "prod/orders"))
+        assertThat(ok("", "application", "effective", "prod/orders"))
                 .contains("db://db")
                 .contains("prod/shared/default/common.yaml@1")
                 .doesNotContain("s3cret");
-        assertThat(ok("", "effective", "prod/orders", "--reveal")).contains("s3cret");
+        assertThat(ok("", "application", "effective", "prod/orders", "--reveal"))
+                .contains("s3cret");
         assertThat(ok("", "get", "prod/orders/app.yaml"))
                 .contains("{sealed:1.k1.orders~")
                 .doesNotContain("s3cret");
@@ -101,19 +102,20 @@ class ConfigurationIT {
             assertThat(pool.get().size()).isEqualTo(9);
             ok("", "rollback", "prod/orders/app.yaml", "2");
             until(() -> ok("", "instances", "prod/orders").contains("applied"));
-            assertThat(ok("", "blast", "prod/shared/common.yaml")).contains("i1");
+            assertThat(ok("", "file", "impact", "prod/shared/common.yaml")).contains("i1");
 
             ok("x: 2\nhost: db\n", "put", "prod/shared/common.yaml");
             until(() -> config.get("x").orElse("").equals("2"));
-            assertThat(ok("", "unused", "prod/orders")).contains("url");
+            assertThat(ok("", "application", "unused", "prod/orders")).contains("url");
         }
 
-        ok("pool: {size: 50}\n", "gray", "set", "prod/orders/app.yaml", "canary", "-f", "-", "--label", "zone=a");
-        assertThat(ok("", "effective", "prod/orders", "--label", "zone=a")).contains("50");
-        assertThat(ok("", "effective", "prod/orders")).doesNotContain("50");
-        ok("", "gray", "drop", "prod/orders/app.yaml", "canary");
+        ok("pool: {size: 50}\n", "canary", "set", "prod/orders/app.yaml", "canary", "-f", "-", "--label", "zone=a");
+        assertThat(ok("", "application", "effective", "prod/orders", "--label", "zone=a"))
+                .contains("50");
+        assertThat(ok("", "application", "effective", "prod/orders")).doesNotContain("50");
+        ok("", "canary", "drop", "prod/orders/app.yaml", "canary");
 
-        ok("", "settings", "env", "strict", "--approvals", "1");
+        ok("", "environment", "settings", "strict", "--approvals", "1");
         Path one = Files.writeString(directory.resolve("one.yaml"), "a: 1\n");
         String created = ok(
                 "", "change", "create", "strict", "--put", "orders/one.yaml=" + one, "--put", "orders/two.yaml=" + one);
@@ -130,9 +132,9 @@ class ConfigurationIT {
         assertThat(ok("", "get", "strict/orders/two.yaml")).isEqualTo("a: 1\n");
         environment.put("ATTUNE_TOKEN", cluster.token());
 
-        assertThat(ok("", "search", "DB:", "--env", "prod")).contains("prod/orders/app.yaml");
-        ok("", "export", "prod", "out.zip");
-        ok("", "import-env", "copy", "out.zip", "--dry-run");
+        assertThat(ok("", "file", "search", "DB:", "--in", "prod")).contains("prod/orders/app.yaml");
+        ok("", "environment", "export", "prod", "out.zip");
+        ok("", "apply", "copy", "out.zip", "--dry-run");
         cluster.leader().kill();
         until(() -> run("", "get", "prod/shared/common.yaml").contains("host: db"));
         assertThat(ok("", "audit", "verify")).startsWith("intact:");

@@ -194,7 +194,8 @@ final class OperatorRecoveryTest {
         AttuneNode node = start("data");
         try (node) {
             for (int approvals : new int[] {2, 0})
-                assertThat(attune("settings env prod --approvals " + approvals)).startsWith("0 ");
+                assertThat(attune("environment settings prod --approvals " + approvals))
+                        .startsWith("0 ");
 
             await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(attune("audit list")).contains("approvals=2", "approvals=0"));
@@ -259,7 +260,7 @@ final class OperatorRecoveryTest {
         "list --endpoints http://SECRET@127.0.0.1:PORT",
         "list --endpoints ftp://ann:SECRET@127.0.0.1:PORT",
         "list -o json --endpoints ann:SECRET^@127.0.0.1:PORT",
-        "follow prod http://SECRET@127.0.0.1:PORT/x.git --once --clone clone",
+        "apply prod http://SECRET@127.0.0.1:PORT/x.git --clone clone",
         "list -o json prod orders http://SECRET@127.0.0.1:PORT"
     })
     void failure_doesNotPrintTheCredentialOfAUrl(String line) {

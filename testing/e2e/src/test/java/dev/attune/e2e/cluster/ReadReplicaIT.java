@@ -45,7 +45,7 @@ final class ReadReplicaIT {
             Map<String, RestClient> facades = addFacades(replica);
             replica.start();
             eventually(() -> assertThat(cli.ok("", "cluster", "members")).contains("replica"));
-            assertThat(cli.refused("", "cluster", "promote", "r1")).contains("read replica");
+            assertThat(cli.refused("", "cluster", "make-voter", "r1")).contains("read replica");
 
             try (AttuneClient client = connect(voter, cluster.token())) {
                 Config config =

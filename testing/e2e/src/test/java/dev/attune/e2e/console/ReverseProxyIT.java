@@ -109,7 +109,12 @@ final class ReverseProxyIT {
             checkKeys(cli);
             checkLinks(cli, base);
             checkForwardProxy(cli, port);
-            assertThat(cli.run("watch", "prod/orders", "--endpoints", base.replace("/attune", "/default"))
+            assertThat(cli.run(
+                                    "application",
+                                    "watch",
+                                    "prod/orders",
+                                    "--endpoints",
+                                    base.replace("/attune", "/default"))
                             .text())
                     .contains("HTTP 426", "Upgrade");
         }

@@ -116,7 +116,7 @@ final class ApprovalWorkflowTest extends SharedNodeFixture {
                 + approve(author, environment, "canary set " + rule + " -f first.yaml --percent 10 --submit"));
         String all = environment + " " + approve(author, environment, "canary release " + rule + " --submit");
 
-        ok("settings env " + environment + " --approvals 0");
+        ok("environment settings " + environment + " --approvals 0");
         ok(meanwhile.replace("ENV", environment));
 
         assertThat(ok("change show " + all)).contains("conflict: ");
@@ -139,7 +139,7 @@ final class ApprovalWorkflowTest extends SharedNodeFixture {
         String set = "canary set " + file + " east --submit --percent ";
         ok("change release " + environment + " " + approve(author, environment, set + "10 -f harm.yaml"));
         String wider = environment + " " + approve(author, environment, set + "100");
-        ok("settings env " + environment + " --approvals 0");
+        ok("environment settings " + environment + " --approvals 0");
         ok("set " + file + " name y");
         assertThat(ok("change show " + wider)).doesNotContain("conflict");
 
@@ -182,7 +182,7 @@ final class ApprovalWorkflowTest extends SharedNodeFixture {
 
     private InProcessCli prepare(String environment) throws IOException {
         put(environment + "/a/app.yaml", "size: 1\nname: x\n");
-        ok("settings env " + environment + " --approvals 1");
+        ok("environment settings " + environment + " --approvals 1");
         return node.as(environment + "-author", "publisher");
     }
 

@@ -24,7 +24,7 @@ final class BlockedRepairTest extends VotingFixture {
     void oneRejection_namesAWayOutThatWorks(String template) throws Exception {
         write("source/app.properties", "size=1\n");
         put(file, "size=0\n");
-        if (template.contains("--emergency")) ok("settings env " + environment + " --approvals 1");
+        if (template.contains("--emergency")) ok("environment settings " + environment + " --approvals 1");
         Config healthy = connectTwo();
         connect("i3", new FullDisk());
         String command = template.replace("FILE", file).replace("ENV", environment);
@@ -91,7 +91,7 @@ final class BlockedRepairTest extends VotingFixture {
 
     @Test
     void approvedChange_isNotSentToAnotherStrategy() throws Exception {
-        ok("settings env " + environment + " --approvals 1");
+        ok("environment settings " + environment + " --approvals 1");
         write("source/app.properties", "size=2\n");
         ok("apply " + environment + "/orders source");
         String id = changes(environment, "REVIEW").get(0);

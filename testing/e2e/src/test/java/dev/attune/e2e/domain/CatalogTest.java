@@ -53,7 +53,7 @@ final class CatalogTest extends SharedNodeFixture {
     void rename_movesFilesSettingsAndSecrets() throws Exception {
         put("first/cart/east/db.properties", "password={secret}hunter\n");
         put("first/infra/db.yaml", "host: db\n");
-        ok("settings file first/infra/db.yaml --public true");
+        ok("file settings first/infra/db.yaml --public true");
         put("first/cart/a.yaml", "attune.import: infra/db.yaml\n");
 
         assertThat(exits(1, "application rename first/infra base")).contains("is imported by");
@@ -61,7 +61,7 @@ final class CatalogTest extends SharedNodeFixture {
         ok("application rename first/cart basket");
         assertThat(ok("list first")).contains("basket", "infra").doesNotContain("cart", "base");
 
-        ok("settings env first --approvals 1");
+        ok("environment settings first --approvals 1");
         exits(10, "environment rename first second");
         ok(
                 node.as("reviewer", "publisher"),
@@ -69,7 +69,8 @@ final class CatalogTest extends SharedNodeFixture {
         ok("environment rename first second");
 
         assertThat(ok("list")).doesNotContain("first");
-        assertThat(ok("effective second/basket --cluster east --reveal")).contains("hunter", "host");
+        assertThat(ok("application effective second/basket --overlay east --reveal"))
+                .contains("hunter", "host");
         assertThat(exits(1, "put second/basket/b.txt --text b")).contains("approved");
     }
 
@@ -176,20 +177,20 @@ final class CatalogTest extends SharedNodeFixture {
         put("found/web/nginx.conf", "listen 80;\nproxy_pass http://Legacy;\nkey {secret}legacy-key\n");
         put("found/web/a.yaml", "# legacy note\nlegacy:\n  host: legacy-db\n");
 
-        assertThat(ok("search legacy --in found").lines().skip(1).map(line -> line.replaceAll(" +", " ")))
+        assertThat(ok("file search legacy --in found").lines().skip(1).map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
                         "found/web/a.yaml legacy.host legacy-db",
                         "found/web/a.yaml (line 1) # legacy note",
                         "found/web/nginx.conf (line 2) proxy_pass http://Legacy;");
-        assertThat(ok("search sealed --in found")).doesNotContain("nginx");
+        assertThat(ok("file search sealed --in found")).doesNotContain("nginx");
     }
 
     @ParameterizedTest
     @CsvSource({
         "get ta, tab/",
         "list ta, tab",
-        "get --cluster x tab/, tab/orders/",
-        "effective tab/o, tab/orders",
+        "get --overlay x tab/, tab/orders/",
+        "application effective tab/o, tab/orders",
         "set tab/orders/a, tab/orders/app.yaml",
         "rollout list ta, tab",
         "app ren, rename",

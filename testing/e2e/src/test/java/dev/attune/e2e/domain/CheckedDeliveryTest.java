@@ -31,8 +31,8 @@ final class CheckedDeliveryTest extends VotingFixture {
                 "unset FILE size",
                 "put FILE --text size=bad",
                 "rollback FILE 1",
-                "delete FILE",
-                "import ENV/orders source",
+                "file delete FILE",
+                "file import ENV/orders source",
                 "apply ENV/orders source",
                 "promote ENV-source ENV",
                 "release ENV --set orders/app.properties:size=bad --strategy checked",
@@ -55,7 +55,7 @@ final class CheckedDeliveryTest extends VotingFixture {
 
     @Test
     void approvedChange_isCheckedToo_andStaysApproved() throws Exception {
-        ok("settings env " + environment + " --approvals 1");
+        ok("environment settings " + environment + " --approvals 1");
         connect("i1", new Pool());
         write("source/app.properties", "size=bad\n");
         ok("apply " + environment + "/orders source");
@@ -95,7 +95,7 @@ final class CheckedDeliveryTest extends VotingFixture {
     void importedFile_isCheckedByTheInstancesOfOtherApplications() {
         String shared = environment + "/common/pool.properties";
         put(shared, "size=3\n");
-        ok("settings file " + shared + " --public true");
+        ok("file settings " + shared + " --public true");
         put(file, "attune.import=common/pool.properties\n");
         connect("i1", new Pool());
 
@@ -121,7 +121,7 @@ final class CheckedDeliveryTest extends VotingFixture {
 
     @Test
     void unresponsiveInstance_isNamed_andGetsTheReleaseLater() {
-        ok("settings env " + environment + " --vote-timeout 1");
+        ok("environment settings " + environment + " --vote-timeout 1");
         Config hung = connect("i1", new SlowVoter());
         connect("i2", new Pool());
         assertThat(ok("set " + file + " size 5")).contains("no response from orders/i1");
@@ -132,7 +132,7 @@ final class CheckedDeliveryTest extends VotingFixture {
 
     @Test
     void silenceOfAllInstances_isNoConsent() {
-        ok("settings env " + environment + " --vote-timeout 1");
+        ok("environment settings " + environment + " --vote-timeout 1");
         connect("i1", new SlowVoter());
         var write = putAsync("app.properties", "size=bad");
         await().during(Duration.ofSeconds(2)).until(() -> !write.isDone() && countWaiting() == 1);
@@ -146,7 +146,7 @@ final class CheckedDeliveryTest extends VotingFixture {
 
     @Test
     void emergencyRelease_passesAHungInstance() {
-        ok("settings env " + environment + " --vote-timeout 1");
+        ok("environment settings " + environment + " --vote-timeout 1");
         connect("i1", new SlowVoter());
         assertThat(ok("set " + file + " size 5 --emergency -m outage")).contains("no instance has checked the release");
         assertThat(ok("get " + file)).isEqualTo("size=5\n");
@@ -156,11 +156,11 @@ final class CheckedDeliveryTest extends VotingFixture {
     void refusedWrite_storesOnlyItsAuditRecord() {
         connect("i1", new Pool());
         String history = ok("history " + file);
-        String settings = ok("settings file " + file);
+        String settings = ok("file settings " + file);
         assertThat(node.refused("size=1", "put", file, "--format", "text", "--emergency", "-m", "outage"))
                 .contains("Nothing was published");
         assertThat(ok("history " + file)).isEqualTo(history);
-        assertThat(ok("settings file " + file)).isEqualTo(settings);
+        assertThat(ok("file settings " + file)).isEqualTo(settings);
         await().until(() -> ok("audit list --target " + environment + "/orders").contains("file.refused"));
         assertThat(ok("audit list --target " + environment + "/orders")).doesNotContain("file.emergency");
     }
@@ -185,7 +185,7 @@ final class CheckedDeliveryTest extends VotingFixture {
                 "put FILE --text size=3 --emergency -m outage | size=3",
             })
     void urgentWrite_replacesAWriteInFlight(String command, String content) {
-        ok("settings env " + environment + " --vote-timeout 1");
+        ok("environment settings " + environment + " --vote-timeout 1");
         connect("i1", new SlowApplier());
         var first = CompletableFuture.supplyAsync(
                 () -> node.cli().run("", "set", file, "size", "9"), task -> new Thread(task).start());
@@ -261,7 +261,7 @@ final class CheckedDeliveryTest extends VotingFixture {
     void newImport_isCheckedWithTheImportedValues() {
         String shared = environment + "/common/pool.properties";
         put(shared, "size=bad\n");
-        ok("settings file " + shared + " --public true");
+        ok("file settings " + shared + " --public true");
         connect("i1", new Pool());
         assertThat(node.refused("attune.import=common/pool.properties\n", "put", file))
                 .contains("size must be a number");
@@ -289,7 +289,7 @@ final class CheckedDeliveryTest extends VotingFixture {
         node.cli().run("", "set", file, "size", "bad", "--strategy", "immediate");
         assertThat(ok("get " + file)).isEqualTo("size=bad\n");
 
-        ok("settings env " + environment + " --strategy immediate");
+        ok("environment settings " + environment + " --strategy immediate");
         node.cli().run("", "set", file, "size", "worse");
         assertThat(ok("get " + file)).isEqualTo("size=worse\n");
     }

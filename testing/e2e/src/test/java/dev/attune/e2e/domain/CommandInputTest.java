@@ -24,8 +24,8 @@ final class CommandInputTest extends SharedNodeFixture {
 
         assertThat(ok("history " + words)).contains("@team", "more load").doesNotContain("@@");
         assertThat(ok("get at/app/a.properties a").strip()).isEqualTo(words);
-        write("options", "--env at --app app");
-        ok("exec @" + directory.resolve("options") + " -- test @@a != @a");
+        write("options", "--once");
+        ok("exec at/app @" + directory.resolve("options") + " -- test @@a != @a");
         ok("set " + words + " -m @" + directory + " -- a @@b");
         assertThat(ok("get " + words + " a").strip()).isEqualTo("@@b");
         assertThat(ok("kv put at @@b")).contains("VALUE lost its first @");
@@ -66,7 +66,7 @@ final class CommandInputTest extends SharedNodeFixture {
             assertThat(ok("application variables masks/app --format " + format))
                     .contains("shop", "fast", "masked KEY, PW, URL, WHOLE.")
                     .doesNotContain("hunter2", "kkkk", "swordfish", "export PW");
-        assertThat(ok("env masks/app --reveal")).contains("PW='hunter2'", key, "WHOLE='swordfish'");
+        assertThat(ok("application variables masks/app --reveal")).contains("PW='hunter2'", key, "WHOLE='swordfish'");
     }
 
     @Test
@@ -86,7 +86,7 @@ final class CommandInputTest extends SharedNodeFixture {
         node.ok("{\"pw\":\"{secret}old\"}", "put", "declared/app/db", "--format", "json");
         write("declared/db", "{\"n\":1,\"pw\":\"hunter2\"}");
 
-        ok("import declared/app declared");
+        ok("file import declared/app declared");
 
         assertThat(ok("get declared/app/db")).contains("{sealed:").doesNotContain("hunter2");
     }
@@ -97,12 +97,12 @@ final class CommandInputTest extends SharedNodeFixture {
         write("local/a.env", "C=#fff\nN=5\t# each\n");
         write("local/conf.d/s.conf", "x");
 
-        assertThat(ok("import said/app/a.properties local/a.env")).contains("the source lacks: old");
+        assertThat(ok("file import said/app/a.properties local/a.env")).contains("the source lacks: old");
 
-        assertThat(ok("env said/app --format dotenv")).contains("C='#fff'", "N='5'");
-        assertThat(ok("import said/web local")).contains("left out conf.d");
+        assertThat(ok("application variables said/app --format dotenv")).contains("C='#fff'", "N='5'");
+        assertThat(ok("file import said/web local")).contains("left out conf.d");
         assertThat(ok("list sadi")).contains("does not exist");
-        assertThat(ok("export sadi none.zip")).contains("does not exist");
+        assertThat(ok("environment export sadi none.zip")).contains("does not exist");
     }
 
     @Test
@@ -113,33 +113,33 @@ final class CommandInputTest extends SharedNodeFixture {
         write("whole/b.properties", "w=1");
         write("whole/c.properties", "attune.import=b.properties");
         write("whole/x.env", "A=y");
-        assertThat(exits(1, "import whole/app whole")).contains("x.env", "Nothing was released");
+        assertThat(exits(1, "file import whole/app whole")).contains("x.env", "Nothing was released");
 
         write("whole/x.env", "A={secret}y");
         write("whole/z.json", "{");
-        assertThat(exits(2, "import whole/app whole")).contains("z.json", "Nothing was released");
+        assertThat(exits(2, "file import whole/app whole")).contains("z.json", "Nothing was released");
         assertThat(ok("get whole/app/a.properties")).contains("v=old");
 
         write("whole/z.json", "{}");
-        ok("import whole/app whole");
+        ok("file import whole/app whole");
         assertThat(ok("get whole/app/a.properties")).contains("v=new");
 
-        ok("settings env frozen --freeze 2020-01-01T00:00:00Z..2099-01-01T00:00:00Z --reason test");
-        exits(1, "import frozen/app whole");
+        ok("environment settings frozen --freeze 2020-01-01T00:00:00Z..2099-01-01T00:00:00Z --reason test");
+        exits(1, "file import frozen/app whole");
 
         put(
                 "whole/app/careful.policy",
                 "kind: RolloutPolicy\nmetadata: {name: careful, app: app}\nspec: {match: {keys: [w]}, stages: [1, 100%]}\n");
         write("whole/b.properties", "w=2");
-        assertThat(exits(1, "import whole/app whole")).contains("rollout policy careful", "Nothing was released");
+        assertThat(exits(1, "file import whole/app whole")).contains("rollout policy careful", "Nothing was released");
     }
 
     @Test
     void exportWithoutSettings_importsAlthoughAFileNeedsAPublicOne() throws Exception {
         write("plain/app/default/a.yaml", "attune.import: base/db.yaml\n");
         write("plain/base/default/db.yaml", "host: db.internal\n");
-        ok("import-env plain plain");
-        assertThat(ok("effective plain/app")).contains("db.internal");
+        ok("apply plain plain");
+        assertThat(ok("application effective plain/app")).contains("db.internal");
     }
 
     @Test
@@ -147,7 +147,7 @@ final class CommandInputTest extends SharedNodeFixture {
         write(".netrc", "machine 127.0.0.1 login ci password s3cret\n");
         try (RecordingReceiver server = new RecordingReceiver()) {
             server.respond(401, "", Map.of("WWW-Authenticate", "Basic realm=\"git\""));
-            exits(1, "follow any " + server.origin() + "/x.git --once");
+            exits(1, "apply any " + server.origin() + "/x.git");
             assertThat(server.requests())
                     .anyMatch(request -> request.headers().toString().contains("Y2k6czNjcmV0"));
         }

@@ -96,8 +96,8 @@ final class FileWorkflowTest {
     @Test
     void declaredFormatsAndFolders_survivePromotionAndReachTheSdkAndTheAgent() throws Exception {
         assertThat(refused("put staging/any/store.p12 -f store.p12")).contains("--format binary");
-        run("settings file staging/any/store.p12 --format binary");
-        run("settings file staging/any/store.p12 --owner team");
+        run("file settings staging/any/store.p12 --format binary");
+        run("file settings staging/any/store.p12 --owner team");
         run("release staging --put any/store.p12=store.p12 --wait");
         put("staging/any/t.yaml --format text", "a: {{ b }}\n");
         put("staging/any/default/conf.d/rules --format json", "{\"pw\": \"{secret}a\\\"b\", \"n\": 1}");
@@ -133,15 +133,15 @@ final class FileWorkflowTest {
             String user = environment + "/shop/a.yaml";
             String schema = environment + "/shop/a.schema.json";
             put(shared, "url: x\n");
-            run("settings file " + shared + " --public true");
+            run("file settings " + shared + " --public true");
             put(user, "attune.import: base/db.yaml\n");
-            assertReported("settings file " + shared + " --public false", "is imported by " + environment + "/shop");
+            assertReported("file settings " + shared + " --public false", "is imported by " + environment + "/shop");
             put(user, "a: 1\n");
-            run("delete " + shared);
+            run("file delete " + shared);
             assertReported("rollback " + user + " 1", "lacks the keys of base/db.yaml");
             put(schema, "{}");
-            run("settings file " + user + " --schema a.schema.json");
-            assertReported("delete " + schema, "is the schema of " + environment + "/shop");
+            run("file settings " + user + " --schema a.schema.json");
+            assertReported("file delete " + schema, "is the schema of " + environment + "/shop");
         }
     }
 
@@ -163,13 +163,14 @@ final class FileWorkflowTest {
         put("prod/vars/routes.yaml", "- id: a\n");
         put("prod/vars/z.yaml", "type: mine\n");
 
-        ProcessResult all = cli.run("", "env", "prod/vars");
+        ProcessResult all = cli.run("", "application", "variables", "prod/vars");
 
         assertThat(all.out().lines()).containsExactly("export TYPE='mine'", "export http_proxy='p'", "# PW=••••••");
-        assertThat(run("env prod/vars --reveal")).contains("export PW='a b'");
+        assertThat(run("application variables prod/vars --reveal")).contains("export PW='a b'");
         assertThat(all.err())
                 .contains("broken.env sets no variables", "logback.xml is a data file", ".env#PATH", ".env#TYPE");
-        assertThat(run("env prod/vars --file logback.xml --file .env.example").lines())
+        assertThat(run("application variables prod/vars --file logback.xml --file .env.example")
+                        .lines())
                 .containsExactly("export ROOT_LEVEL='INFO'", "export ROOT=''", "export SAMPLE='1'");
     }
 
@@ -192,14 +193,14 @@ final class FileWorkflowTest {
                         "{'files': [],\n}", "line 2, column 1: no name here")
                 .entrySet()) {
             Files.writeString(folder.resolve("attune.json"), each.getKey().replace('\'', '"'));
-            assertThat(refused("validate manifest --application a")).contains("attune.json: " + each.getValue());
+            assertThat(refused("file validate manifest --application a")).contains("attune.json: " + each.getValue());
         }
     }
 
     @Test
     void changeOfOneKey_showsItsMessageAndCommentAndKeepsSecrets() {
         put("onekey/a/a.yaml", "size: 1 # per instance\npw: '{secret}old'\n");
-        run("settings env onekey --approvals 1");
+        run("environment settings onekey --approvals 1");
         run("token create reviewer --role publisher --to reviewer.token");
         String id = run("change create onekey --set a/a.yaml:size=2 --set a/a.yaml:pw=hunter2 -m grow")
                 .split(" ", -1)[1];
@@ -217,13 +218,13 @@ final class FileWorkflowTest {
     @Test
     void sameBytesInAnotherFormat_areAReleaseThatARollbackUndoes() {
         put("prod/format/a.yaml", "a: 1\n");
-        run("settings file prod/format/a.yaml --format text");
+        run("file settings prod/format/a.yaml --format text");
 
         assertThat(put("prod/format/a.yaml", "a: 1\n")).contains("as release 2");
         assertThat(refused("get prod/format/a.yaml a")).contains("has no keys");
         run("rollback prod/format/a.yaml 1");
         assertThat(run("get prod/format/a.yaml a")).isEqualTo("1\n");
-        assertThat(refused("settings file prod/format/a.yaml --format toml")).contains("contradicts");
+        assertThat(refused("file settings prod/format/a.yaml --format toml")).contains("contradicts");
     }
 
     @Test
@@ -232,7 +233,7 @@ final class FileWorkflowTest {
                 "staging/shop/a.yaml",
                 "db: {url: stage, ssl: true}\nsize: 2\nhosts: [a]\nkey: '{secret}hunter2'\npw: plain\n");
         put("prod/shop/a.yaml", "# ours\ndb: {url: live}\nsize: 1\nhosts: [a, b]\nown: 1\npw: '{secret}old'\n");
-        run("settings file prod/shop/a.yaml --environment-key *.url");
+        run("file settings prod/shop/a.yaml --environment-key *.url");
 
         assertThat(run("promote staging/shop prod --dry-run"))
                 .contains("~ size: 1 -> 2", "- hosts[1]: b", "skipped db.url", "skipped own")
@@ -261,7 +262,7 @@ final class FileWorkflowTest {
         String forAll = flag.formatted("\"defaultVariant\": \"on\"");
         String split = flag.formatted("\"targeting\": {\"fractional\": [[\"on\", 10], [\"off\", 90]]}");
         put("whole-from/common/shared.yaml", "a: 1\n");
-        run("settings file whole-from/common/shared.yaml --public true");
+        run("file settings whole-from/common/shared.yaml --public true");
         put("whole-from/shop/app.yaml", "attune.import: common/shared.yaml\n");
         put("whole-from/shop/flags.json", forAll);
         put("whole-to/shop/flags.json", split);
@@ -269,7 +270,7 @@ final class FileWorkflowTest {
         run("promote whole-from whole-to");
 
         assertThat(run("get whole-to/shop/flags.json").strip()).isEqualTo(forAll);
-        assertThat(run("env whole-to/shop")).contains("A='1'");
+        assertThat(run("application variables whole-to/shop")).contains("A='1'");
         assertThat(cli.refused(split.replace("[\"on", "[\"On"), "put", "whole-to/shop/flags.json"))
                 .contains("not a variant");
     }
@@ -299,12 +300,12 @@ final class FileWorkflowTest {
         put("staging/gate/a.yaml", "n: 500\n");
         put("strict/gate/a.yaml", "n: 1\n");
         put("strict/gate/a.schema.json", "{\"properties\": {\"n\": {\"maximum\": 9}}}");
-        run("settings file strict/gate/a.yaml --schema a.schema.json");
+        run("file settings strict/gate/a.yaml --schema a.schema.json");
         assertThat(refused("promote staging/gate strict --dry-run")).contains("does not match its schema");
         run("set staging/gate/a.yaml n 5");
         assertThat(post("strict/promote", "{'from': 'staging', 'application': 'gate', 'digest': 'old'}"))
                 .contains("CONFLICT");
-        run("settings env strict --approvals 1");
+        run("environment settings strict --approvals 1");
 
         assertThat(run("promote staging/gate strict"))
                 .contains("needs approval")
@@ -366,18 +367,19 @@ final class FileWorkflowTest {
         Files.writeString(files.resolve("t.yaml"), "a: {{ b }}\n");
         var offline = new InProcessCli(home, "not an address", "");
 
-        assertThat(offline.refused("", "validate", "repo"))
+        assertThat(offline.refused("", "file", "validate", "repo"))
                 .contains(
                         "repo/orders/default/a.yaml:1:32: error: import",
                         "not given: shared/x.yaml",
                         "c.yaml: error: does not match",
                         "5 checked, 2 not valid");
-        offline.ok("", "validate", files + "/c.yaml");
+        offline.ok("", "file", "validate", files + "/c.yaml");
         Path spring = Files.createDirectory(home.resolve("spring"));
         Files.writeString(spring.resolve("application.yml"), "a.b: 1\na:\n  b: 1\n");
         Files.writeString(spring.resolve("shop.yml"), "spring.config.activate.on-profile: cloud\n---\nb: 2\n");
-        assertThat(offline.ok("", "validate", "spring", "--from", "spring")).contains("2 checked, 0 not valid");
-        assertThat(offline.refused("", "validate", files + "/c.yaml", "--schema", files + "/s.json"))
+        assertThat(offline.ok("", "file", "validate", "spring", "--from", "spring"))
+                .contains("2 checked, 0 not valid");
+        assertThat(offline.refused("", "file", "validate", files + "/c.yaml", "--schema", files + "/s.json"))
                 .contains("does not match");
     }
 

@@ -55,11 +55,13 @@ final class FilesIT {
         centre.ok("a: centre\n", "put", "look/orders/dc1/app.yaml");
         centre.ok("a: zone\n", "put", "look/orders/zone-a/app.yaml");
 
-        assertThat(centre.everywhere("effective", "look/orders", "--cluster", "zone-a", "--data-centre", "dc1"))
+        assertThat(centre.everywhere(
+                        "application", "effective", "look/orders", "--overlay", "zone-a", "--data-centre", "dc1"))
                 .contains("zone", "look/orders/zone-a/app.yaml@1");
-        assertThat(centre.everywhere("effective", "look/orders", "--cluster", "zone-b", "--data-centre", "dc1"))
+        assertThat(centre.everywhere(
+                        "application", "effective", "look/orders", "--overlay", "zone-b", "--data-centre", "dc1"))
                 .contains("look/orders/dc1/app.yaml@1");
-        assertThat(centre.everywhere("effective", "look/orders", "--cluster", "zone-b"))
+        assertThat(centre.everywhere("application", "effective", "look/orders", "--overlay", "zone-b"))
                 .contains("everywhere", "look/orders/default/app.yaml@1");
     }
 
@@ -67,14 +69,14 @@ final class FilesIT {
     void imports_areOverriddenKeyByKey_andReferencesRefusedWithTheirPlace() {
         centre.ok("x: deep\ny: deep\nz: deep\n", "put", "imp/shared/deep.yaml");
         centre.ok("attune.import: deep.yaml\ny: base\nz: base\n", "put", "imp/shared/base.yaml");
-        centre.ok("", "settings", "file", "imp/shared/base.yaml", "--public", "true");
-        centre.ok("", "settings", "file", "imp/shared/deep.yaml", "--public", "true");
+        centre.ok("", "file", "settings", "imp/shared/base.yaml", "--public", "true");
+        centre.ok("", "file", "settings", "imp/shared/deep.yaml", "--public", "true");
         centre.ok(
                 "attune.import: shared/base.yaml\nz: own\nurl: db://${y}/${shared/deep.yaml#x}\n",
                 "put",
                 "imp/orders/app.yaml");
 
-        String effective = centre.everywhere("effective", "imp/orders");
+        String effective = centre.everywhere("application", "effective", "imp/orders");
         assertThat(effective)
                 .contains("db://base/deep")
                 .containsPattern("x +deep +imp/shared/default/deep.yaml@1")
@@ -82,7 +84,7 @@ final class FilesIT {
                 .containsPattern("z +own +imp/orders/default/app.yaml@1");
         centre.ok("x: newer\ny: deep\nz: deep\n", "put", "imp/shared/deep.yaml");
         // What is imported is followed; what a reference stood for is fixed with the release.
-        assertThat(centre.everywhere("effective", "imp/orders"))
+        assertThat(centre.everywhere("application", "effective", "imp/orders"))
                 .containsPattern("x +newer +imp/shared/default/deep.yaml@2")
                 .contains("db://base/deep");
 
@@ -151,8 +153,8 @@ final class FilesIT {
                 .hasSizeGreaterThan(2)
                 .flatMap(page -> page)
                 .containsExactly("default 4", "default 3", "dc1 1", "default 2", "default 1");
-        centre.ok("", "export", "large", "large.zip");
-        centre.ok("", "import-env", "large-copy", "large.zip");
+        centre.ok("", "environment", "export", "large", "large.zip");
+        centre.ok("", "apply", "large-copy", "large.zip");
         assertThat(centre.ok("", "get", "large-copy/orders/app.properties").equals(largest("first")))
                 .isTrue();
         assertThat(centre.ok("", "get", "large-copy/orders/dc1/app.properties").equals(largest("third")))
@@ -215,7 +217,7 @@ final class FilesIT {
         String loose = "{\"properties\":{\"pool\":{\"properties\":{\"size\":{\"type\":\"integer\"}}}}}";
         centre.ok(loose, "put", "valid/orders/pool.schema.json");
         centre.ok("pool: {size: 8}\n", "put", "valid/orders/app.yaml");
-        centre.ok("", "settings", "file", "valid/orders/app.yaml", "--schema", "pool.schema.json");
+        centre.ok("", "file", "settings", "valid/orders/app.yaml", "--schema", "pool.schema.json");
 
         // At save: the file itself, and a draft of it.
         assertThat(centre.refused("pool: {size: many}\n", "put", "valid/orders/app.yaml"))
@@ -261,10 +263,10 @@ final class FilesIT {
                 .containsPattern("a +1 +2")
                 .containsPattern("b +1")
                 .containsPattern("c +3");
-        assertThat(centre.refused("a: 9\n", "put", file, "--base", "1")).contains("base release: 1 (current: 3)");
+        assertThat(centre.refused("a: 9\n", "put", file, "--if-release", "1")).contains("base release: 1 (current: 3)");
         centre.ok("", "rollback", file, "1", "-m", "back");
         assertThat(centre.everywhere("get", file)).isEqualTo("# c\na: 1\nb: 1\n");
-        centre.ok("", "delete", file);
+        centre.ok("", "file", "delete", file);
         assertThat(centre.refused("", "get", file)).contains("no file");
         centre.ok("", "rollback", file, "2");
 

@@ -44,21 +44,21 @@ final class GitTest extends SharedNodeFixture {
     }
 
     /** Returns a command that starts without a clone. */
-    private String follow(String name) {
-        return "follow " + name + " " + directory.resolve(name).toUri() + " --once --clone " + UUID.randomUUID();
+    private String applyBranch(String name) {
+        return "apply " + name + " " + directory.resolve(name).toUri() + " --prune --clone " + UUID.randomUUID();
     }
 
     @Test
     void newestValidCommit_isTheEnvironment() throws Exception {
         for (String name : List.of("app", "old", "gone")) write("prod/orders/default/" + name + ".yaml", "size: 1\n");
         commit("prod", "Begin\n\nBecause.");
-        ok(follow("prod"));
-        ok("delete prod/orders/gone.yaml");
+        ok(applyBranch("prod"));
+        ok("file delete prod/orders/gone.yaml");
         remove("prod/orders/default/old.yaml");
         remove("prod/orders/default/gone.yaml");
         write("prod/orders/default/my notes.txt", "x");
         commit("prod", "Break");
-        assertThat(exits(2, follow("prod"))).contains("my notes.txt");
+        assertThat(exits(2, applyBranch("prod"))).contains("my notes.txt");
 
         remove("prod/orders/default/my notes.txt");
         write("prod/orders/default/app.yaml", "size: 999\n");
@@ -66,20 +66,20 @@ final class GitTest extends SharedNodeFixture {
         write("prod/orders/default/app.yaml", "size: 3\n");
         commit("prod", "Repair");
 
-        assertThat(ok(follow("prod"))).contains("deleted prod/orders/old.yaml");
+        assertThat(ok(applyBranch("prod"))).contains("deleted prod/orders/old.yaml");
         assertThat(ok("history prod/orders/app.yaml -o json"))
                 .contains("Begin\\n\\nAna, commit ", "Repair")
                 .doesNotContain("Mistake");
-        assertThat(ok(follow("prod"))).isEmpty();
+        assertThat(watchOneRound(applyBranch("prod"))).doesNotContain("prod/orders");
         put("prod/orders/app.yaml", "size: 4\n");
-        assertThat(ok(follow("prod"))).contains("changed prod/orders/app.yaml");
+        assertThat(ok(applyBranch("prod"))).contains("changed prod/orders/app.yaml");
     }
 
     @Test
-    void apply_plansTheNewestCommit_andPrunesTheFilesOfFollow() throws Exception {
+    void apply_plansTheNewestCommit_andPrunesTheFilesOfAWatch() throws Exception {
         for (String name : List.of("app", "old")) write("applied/orders/default/" + name + ".yaml", "size: 1\n");
         commit("applied", "Begin");
-        ok(follow("applied"));
+        watchOneRound(applyBranch("applied"));
         remove("applied/orders/default/old.yaml");
         write("applied/orders/default/app.yaml", "size: 2\n");
         commit("applied", "Grow");
@@ -145,15 +145,15 @@ final class GitTest extends SharedNodeFixture {
     }
 
     @Test
-    void rejectedChange_isNotSubmittedAgain() throws Exception {
-        ok("settings env gated --approvals 1");
+    void rejectedChange_isNotSubmittedAgainByAWatch() throws Exception {
+        ok("environment settings gated --approvals 1");
         write("gated/orders.yml", "size: 1\n");
         commit("gated", "Begin");
 
-        assertThat(ok(follow("gated") + " --from spring")).contains("waits for approval");
+        assertThat(watchOneRound(applyBranch("gated") + " --from spring")).contains("waits for approval");
         ok("change reject gated " + changes("gated", "REVIEW").get(0) + " -m no");
 
-        assertThat(exits(10, follow("gated") + " --from spring")).contains("is rejected");
+        assertThat(watchOneRound(applyBranch("gated") + " --from spring")).contains("is rejected");
         assertThat(changes("gated", "REVIEW")).isEmpty();
     }
 
@@ -163,7 +163,7 @@ final class GitTest extends SharedNodeFixture {
         write("linked/docs/img/a.txt", "x");
         for (String name : List.of("in", "out")) write("linked/config/a/default/" + name + ".yaml", "a: 1\n");
         commit("linked", "Begin");
-        ok(follow("linked") + " --path config");
+        ok(applyBranch("linked") + " --path config");
         for (var link : Map.of("in", "../../../common.yaml", "out", "../../../../outside.yaml")
                 .entrySet()) {
             Path file = directory.resolve("linked/config/a/default/" + link.getKey() + ".yaml");
@@ -172,7 +172,7 @@ final class GitTest extends SharedNodeFixture {
         }
         commit("linked", "Link");
 
-        assertThat(ok(follow("linked") + " --path config/")).contains("out.yaml: a symbolic link");
+        assertThat(ok(applyBranch("linked") + " --path config/")).contains("out.yaml: a symbolic link");
         assertThat(ok("get linked/a/in.yaml")).isEqualTo("a: 2\n");
         assertThat(ok("get linked/a/out.yaml")).isEqualTo("a: 1\n");
         assertThat(ok("list linked")).doesNotContain("docs");
@@ -186,7 +186,7 @@ final class GitTest extends SharedNodeFixture {
                 "version https://git-lfs.github.com/spec/v1\noid sha256:" + "0".repeat(64) + "\nsize 2048\n");
         commit("large", "Begin");
 
-        assertThat(ok(follow("large"))).contains("trust.p12: a Git LFS pointer");
+        assertThat(ok(applyBranch("large"))).contains("trust.p12: a Git LFS pointer");
         assertThat(ok("list large/orders")).contains("app.yaml").doesNotContain("trust.p12");
     }
 
@@ -195,7 +195,7 @@ final class GitTest extends SharedNodeFixture {
         try (RecordingReceiver server = new RecordingReceiver()) {
             server.respond(401, "", Map.of("WWW-Authenticate", "Basic realm=\"git\""));
 
-            assertThat(exits(1, "follow any " + server.origin().replace("://", "://t0ken@") + "/x.git --once"))
+            assertThat(exits(1, "apply any " + server.origin().replace("://", "://t0ken@") + "/x.git"))
                     .contains(".netrc")
                     .doesNotContain("t0ken");
             assertThat(server.requests()).anyMatch(request -> request.headers().containsKey("authorization"));
@@ -205,7 +205,8 @@ final class GitTest extends SharedNodeFixture {
     @Test
     void failedCommit_isWrittenTheNextTime() throws Exception {
         put("later/orders/app.yaml", "size: 7\n");
-        String command = "commit later " + directory.resolve("later").toUri();
+        String command =
+                "environment commit later " + directory.resolve("later").toUri();
         exits(1, command);
 
         open("later").close();
@@ -220,13 +221,13 @@ final class GitTest extends SharedNodeFixture {
         write("saved/orders/default/old.yaml", "a: 1\n");
         commit("saved", "Begin");
         put("saved/orders/app.yaml", "size: 7\n");
-        ok("settings file saved/orders/app.yaml --owner ada");
+        ok("file settings saved/orders/app.yaml --owner ada");
         put("saved/orders/old.yaml", "a: 1\n");
-        ok("delete saved/orders/old.yaml");
+        ok("file delete saved/orders/old.yaml");
         String address = directory.resolve("saved").toUri().toString();
 
-        assertThat(exits(3, "commit svaed " + address)).contains("Nothing was committed");
-        node.ok("", "commit", "saved", address, "--author", "Ben <ben@example.org>");
+        assertThat(exits(3, "environment commit svaed " + address)).contains("Nothing was committed");
+        node.ok("", "environment", "commit", "saved", address, "--author", "Ben <ben@example.org>");
 
         try (Git git = open("saved")) {
             git.reset().setMode(ResetCommand.ResetType.HARD).call();
@@ -250,7 +251,7 @@ final class GitTest extends SharedNodeFixture {
                     "GIT_CONFIG_GLOBAL",
                     directory.resolve("helper.gitconfig").toString());
             assertThat(node.cli()
-                            .runWith(variables, "", "follow", "any", server.origin() + "/x.git", "--once")
+                            .runWith(variables, "", "apply", "any", server.origin() + "/x.git")
                             .text())
                     .doesNotContain("s3cret");
             String expected = Base64.getEncoder().encodeToString("ci:s3cret".getBytes(UTF_8));
@@ -268,13 +269,7 @@ final class GitTest extends SharedNodeFixture {
         write("ssh.sh", "[ \"$1 $2 $3 $4\" = '-q -p 1 ci@127.0.0.1' ] && exec sh -c \"$5\"\n");
         var variables = Map.of("GIT_SSH_COMMAND", "sh '" + directory.resolve("ssh.sh") + "' -q");
         assertThat(node.cli()
-                        .runWith(
-                                variables,
-                                "",
-                                "follow",
-                                "tunnel",
-                                "ssh://ci@127.0.0.1:1" + directory.resolve("tunnel"),
-                                "--once")
+                        .runWith(variables, "", "apply", "tunnel", "ssh://ci@127.0.0.1:1" + directory.resolve("tunnel"))
                         .text())
                 .contains("Released as change");
         assertThat(ok("get tunnel/orders/app.yaml")).isEqualTo("size: 5\n");

@@ -73,7 +73,7 @@ final class GovernanceIT {
     @Test
     void change_isReviewedApprovedByAnotherReleasedAndUndoneAsOne() throws Exception {
         centre.ok("a: 1\n", "put", "flow/orders/one.yaml");
-        centre.ok("", "settings", "env", "flow", "--approvals", "1");
+        centre.ok("", "environment", "settings", "flow", "--approvals", "1");
         assertThat(centre.refused("a: 2\n", "put", "flow/orders/one.yaml"))
                 .contains("attune put flow/orders/one.yaml -f LOCAL --submit");
         String id = change("flow", "orders/one.yaml=a: 2\n", "orders/two.yaml=b: ${orders/one.yaml#a}\n");
@@ -88,7 +88,7 @@ final class GovernanceIT {
         centre.ok("", "change", "release", "flow", id);
 
         assertThat(centre.everywhere("get", "flow/orders/one.yaml")).isEqualTo("a: 2\n");
-        assertThat(centre.everywhere("effective", "flow/orders")).containsPattern("b +2");
+        assertThat(centre.everywhere("application", "effective", "flow/orders")).containsPattern("b +2");
         Set<String> revisions = new TreeSet<>();
         for (String each : List.of("one", "two"))
             revisions.add(centre.json("GET", "/api/v1/envs/flow/apps/orders/files/" + each + ".yaml/releases", "")
@@ -139,8 +139,8 @@ final class GovernanceIT {
         Instant now = Instant.now();
         centre.ok(
                 "",
+                "environment",
                 "settings",
-                "env",
                 "time",
                 "--freeze",
                 now.minusSeconds(60) + ".." + now.plusSeconds(3600),
@@ -149,7 +149,7 @@ final class GovernanceIT {
         for (int node = 0; node < 3; node++)
             assertThat(centre.refused("a: 3\n", "put", "time/orders/app.yaml")).contains("Black Friday");
         centre.ok("", "rollback", "time/orders/app.yaml", "1");
-        centre.ok("", "settings", "env", "time", "--thaw");
+        centre.ok("", "environment", "settings", "time", "--thaw");
         centre.ok("a: 3\n", "put", "time/orders/app.yaml");
     }
 
@@ -157,27 +157,28 @@ final class GovernanceIT {
     void audiences_areMatchedInOrder_growStickily_andArePromotedOrDropped() throws Exception {
         String file = "gray/orders/app.yaml";
         centre.ok("v: stable\n", "put", file);
-        centre.ok("v: label\n", "gray", "set", file, "zone", "-f", "-", "--label", "zone=a");
-        centre.ok("v: net\n", "gray", "set", file, "net", "-f", "-", "--ip", "10.1.0.0/16");
-        centre.ok("v: share\n", "gray", "set", file, "share", "-f", "-", "--percent", "10");
+        centre.ok("v: label\n", "canary", "set", file, "zone", "-f", "-", "--label", "zone=a");
+        centre.ok("v: net\n", "canary", "set", file, "net", "-f", "-", "--ip", "10.1.0.0/16");
+        centre.ok("v: share\n", "canary", "set", file, "share", "-f", "-", "--percent", "10");
 
-        assertThat(centre.everywhere("effective", "gray/orders", "--label", "zone=a", "--ip", "10.1.2.3"))
+        assertThat(centre.everywhere(
+                        "application", "effective", "gray/orders", "--label", "zone=a", "--ip", "10.1.2.3"))
                 .contains("label");
-        assertThat(centre.everywhere("effective", "gray/orders", "--ip", "10.1.2.3"))
+        assertThat(centre.everywhere("application", "effective", "gray/orders", "--ip", "10.1.2.3"))
                 .contains("net");
-        assertThat(centre.everywhere("effective", "gray/orders", "--ip", "10.2.2.3"))
+        assertThat(centre.everywhere("application", "effective", "gray/orders", "--ip", "10.2.2.3"))
                 .doesNotContain("net");
         Set<Integer> first = inShare();
-        centre.ok("", "gray", "set", file, "share", "--percent", "30");
+        centre.ok("", "canary", "set", file, "share", "--percent", "30");
         Set<Integer> later = inShare();
         assertThat(first).hasSizeBetween(2, 40);
         assertThat(later).containsAll(first).hasSizeBetween(first.size() + 1, 90);
 
-        centre.ok("", "gray", "drop", file, "share");
+        centre.ok("", "canary", "drop", file, "share");
         assertThat(inShare()).isEmpty();
-        centre.ok("", "gray", "promote", file, "zone");
+        centre.ok("", "canary", "release", file, "zone");
         assertThat(centre.everywhere("get", file)).isEqualTo("v: label\n");
-        assertThat(centre.everywhere("effective", "gray/orders", "--ip", "10.1.2.3"))
+        assertThat(centre.everywhere("application", "effective", "gray/orders", "--ip", "10.1.2.3"))
                 .contains("net");
     }
 
@@ -194,23 +195,28 @@ final class GovernanceIT {
     @Test
     void instances_areSeenFromEveryNode_withWhatAChangeTouchesAndWhatNobodyReads() throws Exception {
         centre.ok("x: 1\n", "put", "live/shared/base.yaml");
-        centre.ok("", "settings", "file", "live/shared/base.yaml", "--public", "true", "--owner", "ada", "--tag", "db");
+        centre.ok("", "file", "settings", "live/shared/base.yaml", "--public", "true", "--owner", "ada", "--tag", "db");
         centre.ok("attune.import: shared/base.yaml\nused: 1\nidle: 2\n", "put", "live/orders/app.yaml");
         try (AttuneClient client = centre.client();
                 Config config = client.config(InstanceSpec.of("i1", "live", "orders"))) {
             assertThat(config.get("used")).contains("1");
             Centre.until("i1 has reported", () -> centre.ok("", "instances", "live/orders")
                     .contains("applied"));
-            Centre.until("what it reads is known", () -> !centre.ok("", "unused", "live/orders")
+            Centre.until("what it reads is known", () -> !centre.ok("", "application", "unused", "live/orders")
                     .contains("used "));
             assertThat(centre.everywhere("instances", "live/orders")).contains("i1", "app.yaml", "applied");
-            assertThat(centre.everywhere("blast", "live/shared/base.yaml")).contains("i1");
-            assertThat(centre.everywhere("blast", "live/orders/none.yaml")).contains("i1");
-            assertThat(centre.everywhere("unused", "live/orders")).contains("idle");
+            assertThat(centre.everywhere("file", "impact", "live/shared/base.yaml"))
+                    .contains("i1");
+            assertThat(centre.everywhere("file", "impact", "live/orders/none.yaml"))
+                    .contains("i1");
+            assertThat(centre.everywhere("application", "unused", "live/orders"))
+                    .contains("idle");
         }
-        assertThat(centre.everywhere("search", "IDLE", "--env", "live")).contains("live/orders/app.yaml", "idle");
-        assertThat(centre.everywhere("search", "--env", "live", "--tag", "db")).contains("live/shared/base.yaml");
-        assertThat(centre.everywhere("search", "--env", "live", "--owner", "ada"))
+        assertThat(centre.everywhere("file", "search", "IDLE", "--in", "live"))
+                .contains("live/orders/app.yaml", "idle");
+        assertThat(centre.everywhere("file", "search", "--in", "live", "--tag", "db"))
+                .contains("live/shared/base.yaml");
+        assertThat(centre.everywhere("file", "search", "--in", "live", "--owner", "ada"))
                 .contains("base.yaml")
                 .doesNotContain("app.yaml");
     }
@@ -237,7 +243,7 @@ final class GovernanceIT {
             assertThat(centre.refused("a: 2\n", "put", "rights/orders/app.yaml"))
                     .contains("needed: edit");
             assertThat(centre.refused("", "kv", "get", "x")).contains("may not do this");
-            assertThat(centre.ok("", "search", "a", "--env", "rights")).doesNotContain("billing");
+            assertThat(centre.ok("", "file", "search", "a", "--in", "rights")).doesNotContain("billing");
         }
         centre.as(brief);
         Centre.until(

@@ -200,7 +200,7 @@ final class IncidentTest extends SharedNodeFixture {
         write("d/a.properties", "size=3\n");
         ok("apply d/shop d");
         String later = markTime();
-        ok("settings env d --approvals 1");
+        ok("environment settings d --approvals 1");
         InProcessCli developer = node.as("dora", "publisher");
 
         assertThat(refused(developer, "rollback d" + to)).contains("size: 3 -> 1", "--submit", "--emergency");
@@ -243,7 +243,7 @@ final class IncidentTest extends SharedNodeFixture {
         // This finds that the source lacks the file too.
         put("g/shop/other.properties", "b=1\n");
         ok("promote g f");
-        ok("settings env f --approvals 1");
+        ok("environment settings f --approvals 1");
         InProcessCli developer = node.as("fred", "publisher");
 
         assertThat(refused(developer, "rollback f/shop/new.properties 1")).contains("somebody else's rollback");

@@ -47,7 +47,7 @@ final class ManualEditsTest extends SharedNodeFixture {
         InProcessCli author = node.as("author", "publisher");
         write("review/shop/default/app.yaml", "a: 1\nb: 1\n");
         ok(author, "apply review review");
-        ok("settings env review --approvals 1");
+        ok("environment settings review --approvals 1");
         ok(author, "set review/shop/app.yaml a 2 --submit -m urgent");
         String id = changes("review", "REVIEW").get(0);
         ok("change approve review " + id);

@@ -136,7 +136,7 @@ final class MergedWritesTest extends VotingFixture {
                 environment + "/orders/schema.json",
                 """
         {"if": {"properties": {"mode": {"const": "new"}}, "required": ["mode"]}, "then": {"required": ["size"]}}""");
-        ok("settings file " + file + " --schema schema.json");
+        ok("file settings " + file + " --schema schema.json");
         // Only the schema needs the size.
         start(new Pool() {
             @Override

@@ -22,7 +22,7 @@ final class MirrorTest extends SharedNodeFixture {
         try (NacosStandIn nacos = new NacosStandIn(v3)) {
             String environment = v3 ? "v3" : "v1";
             String mirror =
-                    "mirror " + environment + " " + nacos.start() + "/nacos --from nacos --source-env a_b --once";
+                    "apply " + environment + " " + nacos.start() + "/nacos --from nacos --source-env a_b --prune";
             nacos.rows.addAll(List.of(
                     new Row("a_b", "broken.yaml", "yaml", "a: 1\n b: [x"),
                     new Row("a_b", "../订单", "text", "x"),
@@ -32,14 +32,14 @@ final class MirrorTest extends SharedNodeFixture {
                     new Row("a_b", "seata.conf", "properties", "mode=db"),
                     new Row("a-b", "foreign", "text", "x")));
 
-            assertThat(exits(2, mirror)).containsOnlyOnce("broken.yaml").contains("订单");
+            assertThat(watchOneRound(mirror)).containsOnlyOnce("broken.yaml").contains("订单");
             assertThat(ok("list " + environment + "/G")).doesNotContain("foreign");
-            assertThat(ok("effective " + environment + "/G")).contains("pool.size", "mode");
+            assertThat(ok("application effective " + environment + "/G")).contains("pool.size", "mode");
             assertThat(ok("get " + environment + "/G/notes")).isEqualTo("C:\\users");
             assertThat(exits(10, mirror + " --verify")).contains("broken.yaml: missing in Attune");
 
             nacos.rows.subList(0, 2).clear();
-            assertThat(ok(mirror)).isEmpty();
+            assertThat(watchOneRound(mirror)).doesNotContain("/G/", "not mirrored");
             assertThat(ok(mirror + " --verify")).contains("Compared 4 responses");
             put(environment + "/G/orders.yaml", "a: 3\n");
             assertThat(exits(10, mirror + " --verify")).contains("orders.yaml: the content differs");
@@ -53,7 +53,7 @@ final class MirrorTest extends SharedNodeFixture {
 
             nacos.rows.add(new Row("a_b", "twice.yaml", "yaml", "a: 1\na: 2\n"));
             assertThat(exits(2, mirror)).contains("--format text", "attune file settings");
-            ok("settings file " + environment + "/G/twice.yaml --format text");
+            ok("file settings " + environment + "/G/twice.yaml --format text");
             ok(mirror);
             assertThat(ok("get " + environment + "/G/twice.yaml")).isEqualTo("a: 1\na: 2\n");
         }
@@ -83,17 +83,17 @@ final class MirrorTest extends SharedNodeFixture {
     void nacos_aFileIsDeletedOnlyWhenThatFileIsGone() throws Exception {
         String mirror;
         try (NacosStandIn nacos = new NacosStandIn(false)) {
-            mirror = "mirror paged " + nacos.start() + " --from nacos --once";
+            mirror = "apply paged " + nacos.start() + " --from nacos --prune";
             assertThat(exits(2, mirror + " --verify")).contains("nothing was compared");
             for (int i = 0; i < 105; i++) nacos.rows.add(new Row("", "f" + i + ".txt", "text", "x"));
             ok(mirror);
 
             nacos.afterPage = () -> nacos.rows.removeIf(row -> row.dataId().matches("f[01].txt"));
             assertThat(exits(1, mirror)).contains("incomplete");
-            ok("delete paged/G/f0.txt");
+            ok("file delete paged/G/f0.txt");
             nacos.unlisted = "f7.txt";
 
-            assertThat(ok(mirror)).containsOnlyOnce("deleted").contains("deleted paged/G/f1.txt", "f7.txt is kept");
+            assertThat(ok(mirror)).contains("1 deleted", "deleted paged/G/f1.txt", "f7.txt is kept");
 
             nacos.rows.removeIf(row -> row.dataId().equals("f8.txt"));
             nacos.notFound = "<html>This page does not exist.</html>";
@@ -111,7 +111,7 @@ final class MirrorTest extends SharedNodeFixture {
             String address = nacos.start();
             nacos.credential = "ada:p:&+ %w";
             nacos.rows.addAll(List.of(new Row("", "a", "text", "1"), new Row("", "b", "text", "1")));
-            String mirror = "mirror login-" + v3 + " " + address + " --from nacos --once";
+            String mirror = "apply login-" + v3 + " " + address + " --from nacos --prune";
             assertThat(exits(1, mirror)).contains("403");
             write("login", "ada:hunter2");
             assertThat(exits(1, mirror + " --credential-file login"))
@@ -138,7 +138,7 @@ final class MirrorTest extends SharedNodeFixture {
     @Test
     void apollo_privateNamespace_doesNotImportThePublicOneOfItsName() throws Exception {
         try (ApolloStandIn apollo = new ApolloStandIn()) {
-            String mirror = "mirror same " + apollo.start() + " --from apollo --once --public-owner db=infra";
+            String mirror = "apply same " + apollo.start() + " --from apollo --prune --public-owner db=infra";
             apollo.privateIn = "legacy";
             apollo.releases.put("infra/default/db", Map.of("host", "db.internal"));
             apollo.releases.put("legacy/default/db", Map.of("pool", "1"));
@@ -156,7 +156,7 @@ final class MirrorTest extends SharedNodeFixture {
     void apollo_applicationsGetWhatApolloGaveThem() throws Exception {
         try (ApolloStandIn apollo = new ApolloStandIn()) {
             String address = apollo.start();
-            String mirror = "mirror apollo " + address + " --from apollo --once";
+            String mirror = "apply apollo " + address + " --from apollo --prune";
             apollo.releases.putAll(Map.of(
                     "orders/default/application",
                     Map.of("size", "8", "twice", "${size}", "odd key", " a\\b\n中 ", "home", "${HOME_DIR:/tmp}"),
@@ -170,7 +170,7 @@ final class MirrorTest extends SharedNodeFixture {
             mirror += " --public-owner db=infra";
             ok(mirror);
 
-            assertThat(ok("env apollo/orders --cluster east --format dotenv"))
+            assertThat(ok("application variables apollo/orders --overlay east --format dotenv"))
                     .contains("SIZE='8'", "HOST='db.internal'", "POOL='50'");
             assertThat(ok("list apollo")).doesNotContain("billing");
             ok(mirror + " --verify");
@@ -188,7 +188,7 @@ final class MirrorTest extends SharedNodeFixture {
             apollo.behindBrokenProxy = true;
             assertThat(exits(1, mirror)).contains("releases/latest responded with 404");
             apollo.behindBrokenProxy = false;
-            assertThat(ok(mirror)).containsOnlyOnce("deleted").contains("deleted apollo/orders/db.properties");
+            assertThat(ok(mirror)).contains("1 deleted", "deleted apollo/orders/db.properties");
             ok(mirror + " --verify");
         }
     }

@@ -25,13 +25,13 @@ final class PagedListsTest extends SharedNodeFixture {
                     "needle.yaml", "needle.yaml-2.yaml", "default-2/z.yaml", "default/needle/a.yaml", "eu/a.yaml"))
                 put(application + "/" + file, "# needle\nhost: needle\n");
 
-        List<String> all = readRows("search needle", "find");
+        List<String> all = readRows("file search needle", "find");
         assertThat(all).hasSize(210 + 4 * 13).doesNotHaveDuplicates();
-        assertThat(NEXT.matcher(ok("search needle")).find()).isFalse();
-        assertThat(readRows("search needle --limit 71", "find")).isEqualTo(all);
-        assertThat(readRows("search needle --in find-2 --limit 1", "find")).isEqualTo(all.subList(236, 262));
+        assertThat(NEXT.matcher(ok("file search needle")).find()).isFalse();
+        assertThat(readRows("file search needle --limit 71", "find")).isEqualTo(all);
+        assertThat(readRows("file search needle --in find-2 --limit 1", "find")).isEqualTo(all.subList(236, 262));
         for (String cursor : List.of("x", "1/a/b/c/..", "99999999999/a/b/c/d"))
-            exits(2, "search needle --after " + cursor);
+            exits(2, "file search needle --after " + cursor);
     }
 
     @Test

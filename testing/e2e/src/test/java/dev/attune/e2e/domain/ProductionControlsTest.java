@@ -79,7 +79,8 @@ final class ProductionControlsTest extends SharedNodeFixture {
     @Test
     void watch_masksSecrets() {
         put("p5/shop/a.properties", "password={secret}hunter\n");
-        CompletableFuture<String> watched = CompletableFuture.supplyAsync(() -> ok("watch p5/shop --count 1"));
+        CompletableFuture<String> watched =
+                CompletableFuture.supplyAsync(() -> ok("application watch p5/shop --count 1"));
         AtomicInteger round = new AtomicInteger();
         Centre.until("the watch has seen a change", () -> {
             ok("set p5/shop/a.properties password hunter" + round.incrementAndGet());
@@ -125,7 +126,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
     @Test
     void approval_coversTheDefaultStrategy_andOnlyNamedApplicationsNeedIt() throws Exception {
         put("p9/pay/a.properties", "size=1\n");
-        ok("settings env p9 --app-approvals pay=1");
+        ok("environment settings p9 --app-approvals pay=1");
         put("p9/docs/a.properties", "size=1\n");
         assertThat(exits(1, "set p9/pay/a.properties size 2"))
                 .contains("attune set p9/pay/a.properties size VALUE --submit");
@@ -141,7 +142,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
 
     @Test
     void strategyOfApply_isPartOfItsRequest() throws Exception {
-        ok("settings env p10 --approvals 1");
+        ok("environment settings p10 --approvals 1");
         write("strategy/a.properties", "size=1\n");
         ok("apply p10/shop strategy --strategy atomic");
         String id = changes("p10", "REVIEW").get(0);
@@ -155,7 +156,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
     void promotion_withdrawsAnObsoleteRequest_andReleasesAnApprovedOne() throws Exception {
         InProcessCli reviewer = node.as("reviewer11", "publisher");
         for (String environment : List.of("s11", "p11")) put(environment + "/shop/a.properties", "size=1\n");
-        ok("settings env p11 --approvals 1");
+        ok("environment settings p11 --approvals 1");
         ok("set s11/shop/a.properties size 2");
         ok("promote s11/shop p11");
         String reverted = changes("p11", "REVIEW").get(0);
@@ -186,7 +187,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
                     .call()
                     .getName();
         }
-        ok("settings env p12 --approvals 1");
+        ok("environment settings p12 --approvals 1");
         ok("apply s12/shop checkout/config");
         ok("promote s12/shop p12");
 
@@ -211,7 +212,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
         InProcessCli reviewer = node.as("reviewer16", "publisher");
         lee.ok("size=1\n", "put", "s16/direct/a.properties");
         put("s16/reviewed/a.properties", "size=1\n");
-        for (String environment : List.of("s16", "p16")) ok("settings env " + environment + " --approvals 1");
+        for (String environment : List.of("s16", "p16")) ok("environment settings " + environment + " --approvals 1");
         ok(lee, "set s16/reviewed/a.properties size 2 --submit");
         String staged = changes("s16", "REVIEW").get(0);
         for (String step : List.of("approve", "release")) ok(reviewer, "change " + step + " s16 " + staged);
@@ -228,7 +229,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
     void approvedStage_isSkippedOnlyBySomebodyElse() throws Exception {
         InProcessCli reviewer = node.as("reviewer17", "publisher");
         put("p17/shop/a.properties", "size=1\n");
-        ok("settings env p17 --approvals 1");
+        ok("environment settings p17 --approvals 1");
         try (AttuneClient client = AttuneClient.builder()
                 .endpoints(node.cli().endpoints())
                 .token(node.cli().token())
@@ -312,7 +313,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
     void emergencyRelease_stopsAPromotion_untilSomebodyDecides() {
         for (String environment : List.of("s15", "p15"))
             put(environment + "/shop/a.properties", "checkout=on\nsize=1\n");
-        ok("settings env p15 --approvals 1");
+        ok("environment settings p15 --approvals 1");
         ok("set p15/shop/a.properties checkout off --emergency -m outage");
         ok("set s15/shop/a.properties size 2");
 
@@ -332,7 +333,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
             for (int size = 1; size <= 3; size++)
                 old.ok("size=" + size + "\npassword={secret}hunter2\n", "put", "p/shop/a.properties");
             assertThat(ok(cli, "promote p/shop d")).contains("warning: copies secrets of p: password");
-            ok(cli, "settings env p --approvals 1");
+            ok(cli, "environment settings p --approvals 1");
             assertThat(cli.run("", "rollback", "p/shop/a.properties", "1").text())
                     .contains("rolled back", "From compatibility level 3");
 
@@ -352,7 +353,8 @@ final class ProductionControlsTest extends SharedNodeFixture {
             String request = ok(cli, "promote d/shop p").replaceAll("(?s).*change approve p (\\w+).*", "$1");
             assertThat(writer.run("", "change", "approve", "p", request).text())
                     .contains("APPROVED", "You approved what you wrote");
-            assertThat(ok(cli, "env p/shop")).contains("PASSWORD='hunter2'", "unless you add --reveal");
+            assertThat(ok(cli, "application variables p/shop"))
+                    .contains("PASSWORD='hunter2'", "unless you add --reveal");
 
             ok(cli, "cluster level 3");
             for (String environment : List.of("x", "y"))

@@ -148,7 +148,7 @@ final class ReceiptsTest extends VotingFixture {
     void lostApplication_isNamedOnlyIfItImportsTheFile(boolean imports) throws IOException {
         String shared = environment + "/base/common.properties";
         put(shared, "limit=1\n");
-        ok("settings file " + shared + " --public true");
+        ok("file settings " + shared + " --public true");
         if (imports) put(file, "attune.import=base/common.properties\n");
         connect(InstanceSpec.of("b1", environment, "base"), new Pool());
         connectThroughLink(Set.of());

@@ -40,7 +40,7 @@ final class ScheduleWarningsTest extends VotingFixture {
 
         assertThat(schedule(second)).contains(first + " " + WARNING + " size", "conflict");
         for (String write :
-                List.of("set FILE size 7 --submit", "set FILE size 7 --dry-run", "rollback FILE", "delete FILE"))
+                List.of("set FILE size 7 --submit", "set FILE size 7 --dry-run", "rollback FILE", "file delete FILE"))
             assertThat(exits(0, write.replace("FILE", file))).as(write).contains(first + " " + WARNING, "conflict");
     }
 

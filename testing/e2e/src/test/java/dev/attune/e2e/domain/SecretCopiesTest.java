@@ -57,11 +57,11 @@ final class SecretCopiesTest extends SharedNodeFixture {
                 directory,
                 node.cli().endpoints(),
                 Files.readString(directory.resolve("team")).strip());
-        assertThat(team.refused("", "purge", "leak/db/db.properties", "--exposed"))
+        assertThat(team.refused("", "file", "purge", "leak/db/db.properties", "--exposed"))
                 .contains("were not searched")
                 .doesNotContain("cart", "copy/");
 
-        assertThat(ok("purge leak/db/db.properties --exposed"))
+        assertThat(ok("file purge leak/db/db.properties --exposed"))
                 .contains(
                         "purged releases [1]",
                         "[1] of leak/cart/default/a.properties have the value too, through a reference",
@@ -70,10 +70,10 @@ final class SecretCopiesTest extends SharedNodeFixture {
                 .doesNotContain("east", "hunter2");
 
         ok("set copy/db/db.properties password --secret");
-        assertThat(ok("purge copy/db/db.properties 1")).contains("copy/pay");
+        assertThat(ok("file purge copy/db/db.properties 1")).contains("copy/pay");
         for (String file : List.of("leak/cart/a.properties", "copy/pay/a.properties")) {
             put(file, REFERENCE);
-            ok("purge " + file + " 1");
+            ok("file purge " + file + " 1");
         }
         assertThat(node.dump().values()).noneMatch(each -> each.contains("hunter2"));
     }
@@ -81,18 +81,19 @@ final class SecretCopiesTest extends SharedNodeFixture {
     @Test
     void purgeOfAKey_findsReplacedValuesAndDeletedFiles() {
         put("named/mail/a.properties", "password=swordfish\n");
-        assertThat(exits(1, "purge named/mail/a.properties --key password")).contains("Instances get password");
+        assertThat(exits(1, "file purge named/mail/a.properties --key password"))
+                .contains("Instances get password");
         put("named/mail/a.properties", "password=${SMTP_PASSWORD}\n");
-        assertThat(ok("purge named/mail/a.properties --exposed")).contains("placeholder of password");
-        exits(3, "purge named/mail/a.properties --key pasword");
-        assertThat(ok("purge named/mail/a.properties --key password")).contains("purged releases [1]");
+        assertThat(ok("file purge named/mail/a.properties --exposed")).contains("placeholder of password");
+        exits(3, "file purge named/mail/a.properties --key pasword");
+        assertThat(ok("file purge named/mail/a.properties --key password")).contains("purged releases [1]");
 
         put("named/mail/b.properties", "password=swordfish\n");
         ok("set named/mail/b.properties password --secret");
         put("named/mail/c.properties", "url=smtp://ann:swordfish@mail\n");
         ok("application delete named/mail --with-files");
-        assertThat(ok("purge named/mail/b.properties --exposed")).contains("purged releases [1]", "c.properties");
-        ok("purge named/mail/c.properties --key url");
+        assertThat(ok("file purge named/mail/b.properties --exposed")).contains("purged releases [1]", "c.properties");
+        ok("file purge named/mail/c.properties --key url");
         assertThat(node.dump().values()).noneMatch(each -> each.contains("swordfish"));
     }
 
@@ -104,10 +105,11 @@ final class SecretCopiesTest extends SharedNodeFixture {
         String harmless = createRejected("size=2");
         ok("set closed/api/a.properties pw --secret");
 
-        assertThat(ok("purge closed/api/a.properties --exposed"))
+        assertThat(ok("file purge closed/api/a.properties --exposed"))
                 .contains("Change " + leaked)
                 .doesNotContain(harmless);
-        assertThat(ok("purge closed/sync/a.properties --key pw")).contains("purged rejected changes [" + leaked + "]");
+        assertThat(ok("file purge closed/sync/a.properties --key pw"))
+                .contains("purged rejected changes [" + leaked + "]");
 
         assertThat(node.dump().values()).noneMatch(each -> each.contains("open-sesame"));
         assertThat(ok("change show closed " + harmless)).contains("size=2");

@@ -2,9 +2,11 @@ package dev.attune.e2e.domain;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.attune.api.changes.ChangeInfo;
 import dev.attune.api.changes.ChangeList;
+import dev.attune.cli.ExitCode;
 import dev.attune.cli.output.CliJson;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.harness.process.ProcessResult;
@@ -12,7 +14,11 @@ import dev.attune.services.facade.ForeignProtocol;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -59,6 +65,26 @@ abstract class SharedNodeFixture {
         ProcessResult result = node.cli().run("", line.split(" ", -1));
         assertThat(result.code()).as("%s: %s", line, result.text()).isEqualTo(code);
         return result.text();
+    }
+
+    /** Runs a command line of {@code apply} with {@code --watch} until its first round has ended, and returns what it has printed. */
+    String watchOneRound(String line) throws Exception {
+        var result = new FutureTask<>(() -> exits(ExitCode.INTERRUPTED.number(), line + " --watch --every 1h"));
+        Thread watcher = new Thread(result);
+        watcher.start();
+        try {
+            await().atMost(Duration.ofMinutes(2)).until(() -> result.isDone() || isBetweenRounds(watcher));
+        } finally {
+            watcher.interrupt();
+        }
+        return result.get();
+    }
+
+    private static boolean isBetweenRounds(Thread watcher) {
+        StackTraceElement[] stack = watcher.getStackTrace();
+        return IntStream.range(1, stack.length)
+                .anyMatch(i -> stack[i].getClassName().endsWith(".SyncLoop")
+                        && stack[i - 1].getClassName().equals(Semaphore.class.getName()));
     }
 
     void put(String file, String content) {

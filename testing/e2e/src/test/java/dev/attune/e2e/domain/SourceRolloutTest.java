@@ -264,7 +264,7 @@ final class SourceRolloutTest extends VotingFixture {
     @Test
     void withApprovals_otherKeysAreRequested_andARevertNeedsNone() throws Exception {
         stage();
-        ok("settings env " + environment + " --approvals 1");
+        ok("environment settings " + environment + " --approvals 1");
         edit("size=99\nlog=debug\n");
         assertThat(apply(0, "")).contains("waits for approval");
         ok(

@@ -204,6 +204,7 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
         git.commit("ann", FILE, "size: 2\n");
         git.run(
                 "ann",
+                "environment",
                 "commit",
                 "--amend",
                 "-m",

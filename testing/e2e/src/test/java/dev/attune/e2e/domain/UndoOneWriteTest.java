@@ -74,12 +74,12 @@ final class UndoOneWriteTest extends VotingFixture {
         connect("i1", new Pool());
         assertThat(exits(1, undo(write))).contains("i1");
 
-        ok("settings env " + environment + " --approvals 1");
+        ok("environment settings " + environment + " --approvals 1");
         assertThat(exits(1, undo(write) + " --strategy immediate")).contains("--submit");
-        ok("settings env " + environment + " --approvals 0");
+        ok("environment settings " + environment + " --approvals 0");
 
         put(environment + "/orders/size.json", "{\"properties\": {\"size\": {\"type\": \"integer\"}}}");
-        ok("settings file " + file + " --schema size.json");
+        ok("file settings " + file + " --schema size.json");
         assertThat(node.cli()
                         .run("", (undo(write) + " --strategy immediate").split(" "))
                         .toString())
@@ -112,7 +112,7 @@ final class UndoOneWriteTest extends VotingFixture {
         ok("set " + added + " a 2");
         assertThat(exits(4, undo(creation))).contains("Undo that write first");
         ok("rollback " + added);
-        ok("settings env " + environment + " --approvals 1");
+        ok("environment settings " + environment + " --approvals 1");
         assertThat(exits(1, undo(creation))).contains("--submit");
 
         assertThat(ok(undo(creation) + " --emergency -m incident")).contains(": delete");
@@ -195,7 +195,7 @@ final class UndoOneWriteTest extends VotingFixture {
         ok("change release " + environment + " " + id);
         long write = findNewest();
         set("log debug");
-        ok("settings env " + environment + " --approvals 1");
+        ok("environment settings " + environment + " --approvals 1");
         String command = template.replace("ENV", environment)
                 .replace("ID", id)
                 .replace("WRITE", Long.toString(write))
@@ -270,8 +270,8 @@ final class UndoOneWriteTest extends VotingFixture {
         assertThat(exits(1, "rollback " + file)).contains("attune canary drop");
         for (int i = 0; i < 4; i++) set("log " + i);
 
-        ok("settings env " + environment + " --keep-releases 3 --keep-days 0");
-        ok("prune " + environment);
+        ok("environment settings " + environment + " --keep-releases 3 --keep-days 0");
+        ok("environment prune " + environment);
 
         assertThat(ok("history " + file).lines().skip(1))
                 .map(each -> each.split(" ", 2)[0])

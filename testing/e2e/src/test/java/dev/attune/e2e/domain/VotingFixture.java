@@ -33,7 +33,7 @@ abstract class VotingFixture extends SharedNodeFixture {
         file = environment + "/orders/app.properties";
         unblocked = new CountDownLatch(1);
         // A busy machine must not turn a slow vote into a missing one.
-        ok("settings env " + environment + " --vote-timeout 60");
+        ok("environment settings " + environment + " --vote-timeout 60");
         put(file, "size=bad\n");
         put(file, "size=1\n");
     }

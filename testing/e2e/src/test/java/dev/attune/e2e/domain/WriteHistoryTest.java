@@ -59,7 +59,7 @@ final class WriteHistoryTest extends VotingFixture {
 
     @Test
     void change_namesItsAuthorAndApprover() throws Exception {
-        ok("settings env " + environment + " --approvals 1");
+        ok("environment settings " + environment + " --approvals 1");
         ok(node.as("dana", "publisher"), "set " + file + " size 4 --submit -m grow");
         String id = changes(environment, "REVIEW").get(0);
         ok(node.as("lee", "publisher"), "change approve " + environment + " " + id);
@@ -76,7 +76,7 @@ final class WriteHistoryTest extends VotingFixture {
     void canaryRulesAndDeletions_areListed() {
         node.ok("size=5\n", "canary", "set", file, "few", "--percent", "1", "-f", "-");
         ok("canary drop " + file + " few");
-        ok("delete " + file);
+        ok("file delete " + file);
 
         assertThat(history(""))
                 .containsSubsequence(
@@ -185,7 +185,7 @@ final class WriteHistoryTest extends VotingFixture {
     private String importSharedFile() {
         String shared = environment + "/common/pool.properties";
         put(shared, "size=3\nspare=1\n");
-        ok("settings file " + shared + " --public true");
+        ok("file settings " + shared + " --public true");
         put(file, "attune.import=common/pool.properties\n");
         return shared;
     }

@@ -118,7 +118,7 @@ final class WriteRulesTest extends SharedNodeFixture {
                 "canary set ENV/orders/app.properties all -f source/app.properties",
                 "unset ENV/orders/app.properties password",
                 "rollback ENV/orders/app.properties 1",
-                "delete ENV/orders/app.properties");
+                "file delete ENV/orders/app.properties");
     }
 
     @ParameterizedTest
@@ -174,7 +174,11 @@ final class WriteRulesTest extends SharedNodeFixture {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"rollback FILE 2", "set FILE size 2 --emergency -m outage", "delete FILE --emergency -m outage"})
+            strings = {
+                "rollback FILE 2",
+                "set FILE size 2 --emergency -m outage",
+                "file delete FILE --emergency -m outage"
+            })
     void undoOfARollbackOrEmergency_passesAFreezeOnlyForItsAuthor(String decision) throws Exception {
         String environment = prepare("{" + FREEZE + "}");
         String file = environment + "/orders/app.properties";

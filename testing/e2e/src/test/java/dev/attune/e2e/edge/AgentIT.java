@@ -190,7 +190,7 @@ final class AgentIT {
     void checkedWrite_waitsForTheRestartOfAProgram_andIsRolledBackIfItDies() throws Exception {
         Path trail = Files.createFile(directory.resolve("checked"));
         attune.runOrFail("put", "checked/exec/app.properties", "--text", "n=1");
-        attune.runOrFail("settings", "env", "checked", "--vote-timeout", "60");
+        attune.runOrFail("environment", "settings", "checked", "--vote-timeout", "60");
         processes.add(attune.start(
                 "exec",
                 "checked/exec",
@@ -304,7 +304,7 @@ final class AgentIT {
         put("vault", "a.properties", "user=shop\nPW={secret}old");
         put("vault", "b.yaml", "pw: '{secret}it''s: ${x} #1'\n");
         Path source = Files.writeString(directory.resolve("vault.properties"), "user=shop\nPW=a\\\\b\n");
-        attune.runOrFail("import", "prod/vault/a.properties", source.toString());
+        attune.runOrFail("file", "import", "prod/vault/a.properties", source.toString());
         Path home = directory.resolve("vault");
 
         attune.runOrFail("agent", "prod/vault", "--once", "--dir", home.toString());
@@ -317,7 +317,7 @@ final class AgentIT {
                 directory, Map.of("ATTUNE_ENDPOINTS", cluster.endpoints().get(0), "ATTUNE_TOKEN", token));
         Path leak = directory.resolve("leak");
         for (List<String> command : List.of(
-                List.of("env", "prod/vault"),
+                List.of("application", "variables", "prod/vault"),
                 List.of("exec", "prod/vault", "--once", "--", "touch", leak.toString()),
                 List.of(
                         "agent",
@@ -461,7 +461,7 @@ final class AgentIT {
         for (RunningProcess each : processes) assertThat(each.nextLine(TIMEOUT)).isEqualTo("9");
 
         Path canary = Files.writeString(directory.resolve("canary.yaml"), "pool: {size: 5}");
-        attune.runOrFail("gray", "set", "prod/live/b.yaml", "zone", "-f", canary.toString(), "--label", "zone=a");
+        attune.runOrFail("canary", "set", "prod/live/b.yaml", "zone", "-f", canary.toString(), "--label", "zone=a");
         for (RunningProcess each : processes) assertThat(each.nextLine(TIMEOUT)).isEqualTo("5");
     }
 

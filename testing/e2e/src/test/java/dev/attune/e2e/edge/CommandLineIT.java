@@ -57,12 +57,12 @@ final class CommandLineIT {
         Files.writeString(directory.resolve("b.properties"), "db.url=jdbc\\:x\ndb.pool = 5\n");
         Files.writeString(directory.resolve("c.yaml"), "cache:\n  size: 10\n  names: [a, b]\n");
 
-        attune.runOrFail("import", "prod/imports/a.properties", "a.env", "-m", "from .env");
-        attune.runOrFail("import", "prod/imports/b.properties", "b.properties");
-        attune.runOrFail("import", "prod/imports/c.properties", "c.yaml");
+        attune.runOrFail("file", "import", "prod/imports/a.properties", "a.env", "-m", "from .env");
+        attune.runOrFail("file", "import", "prod/imports/b.properties", "b.properties");
+        attune.runOrFail("file", "import", "prod/imports/c.properties", "c.yaml");
 
         JsonNode variables =
-                JSON.readTree(attune.runOrFail("env", "--env", "prod", "--app", "imports", "--format", "json"));
+                JSON.readTree(attune.runOrFail("application", "variables", "prod/imports", "--format", "json"));
         assertThat(variables.path("GREETING").asText()).isEqualTo("hello world");
         assertThat(variables.path("PORT").asText()).isEqualTo("8080");
         assertThat(variables.path("DB_URL").asText()).isEqualTo("jdbc:x");
@@ -74,7 +74,7 @@ final class CommandLineIT {
         // What a shell makes of it is what was stored.
         Path script = Files.writeString(
                 directory.resolve("eval.sh"),
-                attune.runOrFail("env", "--env", "prod", "--app", "imports") + "printf '%s' \"$GREETING\"\n");
+                attune.runOrFail("application", "variables", "prod/imports") + "printf '%s' \"$GREETING\"\n");
         assertThat(ProcessLauncher.of("sh", script.toString()).runOrFail()).isEqualTo("hello world");
     }
 
@@ -90,7 +90,7 @@ final class CommandLineIT {
                         cluster.endpoints().get(0),
                         "ATTUNE_TOKEN",
                         token.path("token").asText()));
-        try (RunningProcess watch = user.start("watch", "prod/revoked");
+        try (RunningProcess watch = user.start("application", "watch", "prod/revoked");
                 RunningProcess keys = user.start("kv", "watch", "revoked", "--from", "1");
                 RunningProcess agent = user.start("agent", "prod/revoked", "--dir", "revoked");
                 RunningProcess once = user.start(
@@ -159,10 +159,7 @@ final class CommandLineIT {
         attune.runOrFail("put", "prod/restart/application.properties", "--text", "greeting=hello");
         RunningProcess exec = attune.start(
                 "exec",
-                "--env",
-                "prod",
-                "--app",
-                "restart",
+                "prod/restart",
                 "--settle",
                 "0",
                 "--",
@@ -197,10 +194,7 @@ final class CommandLineIT {
         attune.runOrFail("put", "prod/signal/application.properties", "--text", "greeting=hello");
         RunningProcess exec = attune.start(
                 "exec",
-                "--env",
-                "prod",
-                "--app",
-                "signal",
+                "prod/signal",
                 "--signal",
                 "USR1",
                 "--",

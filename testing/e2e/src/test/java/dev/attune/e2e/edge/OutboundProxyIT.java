@@ -49,7 +49,7 @@ final class OutboundProxyIT {
                                     "--guard=lag=promql:max(lag);limit=1")
                             .text())
                     .contains("404");
-            assertThat(cli.launcher("follow", "prod", "http://git.invalid/a.git", "--once", "--clone", "clone")
+            assertThat(cli.launcher("apply", "prod", "http://git.invalid/a.git", "--clone", "clone")
                             .environment("http_proxy", proxy.origin())
                             .run()
                             .text())

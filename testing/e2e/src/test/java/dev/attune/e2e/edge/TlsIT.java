@@ -104,7 +104,7 @@ final class TlsIT {
         assertThat(attune.run("put", "prod/tls/application.properties", "--text", "a=b", "--ca", authority)
                         .code())
                 .isZero();
-        assertThat(attune.run("env", "--env", "prod", "--app", "tls", "--ca", authority)
+        assertThat(attune.run("application", "variables", "prod/tls", "--ca", authority)
                         .out())
                 .contains("A='b'");
     }

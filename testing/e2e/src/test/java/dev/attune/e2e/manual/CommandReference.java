@@ -3,7 +3,6 @@ package dev.attune.e2e.manual;
 import dev.attune.cli.command.CommandTree;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandContext;
-import dev.attune.cli.command.support.FormerNames;
 import dev.attune.cli.command.support.GlobalOptions;
 import dev.attune.cli.output.Terminal;
 import java.lang.reflect.Field;
@@ -41,20 +40,6 @@ final class CommandReference {
             and the options of `attune demo`. [Settings](settings.md#node-options) has the options of `attune server`.
             Options that a command only names are under [common arguments](#common-arguments).
 
-            """;
-
-    private static final String ALIASES =
-            """
-
-            ## Aliases
-
-            These names work too. `import-env`, `follow` and `mirror` keep options of their own; see their `--help`.
-
-            | alias | name |
-            |---|---|
-            | `attune import-env` | `attune apply --split` |
-            | `attune follow`, `attune mirror` | `attune apply --watch --prune` |
-            | `--strategy progressive` | `--strategy staged` |
             """;
 
     /** A mixin with more options than this gets a section of its own. */
@@ -96,14 +81,13 @@ final class CommandReference {
         reference.markdown.append(subcommands(root).stream()
                 .map(command -> "[" + command.name() + "](#attune-" + command.name() + ")")
                 .collect(Collectors.joining(", ")));
-        reference.markdown.append(", [common arguments](#common-arguments), [aliases](#aliases)\n");
+        reference.markdown.append(", [common arguments](#common-arguments)\n");
         reference.appendSection(
                 "Global options",
                 root.options().stream().map(CommandReference::item).toList());
         for (CommandSpec command : subcommands(root)) reference.appendCommand(command, true);
         reference.appendSection("Common arguments", reference.commonItems);
         reference.sharedItems.forEach(reference::appendSection);
-        reference.appendFormerNames(root);
         return reference.markdown.toString();
     }
 
@@ -145,7 +129,7 @@ final class CommandReference {
             } else if (!repeated || (heading.isEmpty() && uses.getOrDefault(item(argument), 0L) < COMMON_USES_MIN)) {
                 own.add(item(argument));
             } else if (heading.isEmpty() || siblings <= COMMON_OPTIONS_MAX) {
-                List<String> names = FormerNames.listPresentNames((OptionSpec) argument);
+                List<String> names = List.of(((OptionSpec) argument).names());
                 links.add("`" + (names.get(0).startsWith("--") ? String.join("` or `", names) : names.get(0)) + "`");
                 commonItems.add(item(argument));
             } else {
@@ -188,21 +172,6 @@ final class CommandReference {
         return name.charAt(0) + name.substring(1).replaceAll("[A-Z]", " $0").toLowerCase(Locale.ROOT) + " options";
     }
 
-    private void appendFormerNames(CommandSpec root) {
-        Map<String, String> names = new TreeMap<>(FormerNames.MOVED);
-        listCommands(root).forEach(command -> {
-            for (String alias : command.aliases())
-                names.put(command.parent().qualifiedName() + " " + alias, command.qualifiedName());
-            for (OptionSpec option : command.options()) {
-                List<String> present = FormerNames.listPresentNames(option);
-                for (String name : option.names())
-                    if (!present.contains(name)) names.put(name, present.get(present.size() - 1));
-            }
-        });
-        markdown.append(ALIASES);
-        names.forEach((alias, name) -> markdown.append("| `" + alias + "` | `" + name + "` |\n"));
-    }
-
     private static boolean isHelp(ArgSpec argument) {
         return argument instanceof OptionSpec option && (option.usageHelp() || option.versionHelp());
     }
@@ -223,7 +192,7 @@ final class CommandReference {
             return List.of(parameter.arity().min() == 0 ? "[" + label + "]" : label);
         }
         String value = argument.arity().max() > 0 ? " " + argument.paramLabel() : "";
-        return FormerNames.listPresentNames((OptionSpec) argument).stream()
+        return Stream.of(((OptionSpec) argument).names())
                 .map(name -> name + value)
                 .toList();
     }

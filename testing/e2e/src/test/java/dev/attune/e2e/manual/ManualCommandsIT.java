@@ -74,8 +74,6 @@ final class ManualCommandsIT {
             "^200 200",
             "attune application watch",
             "",
-            "attune watch",
-            "",
             "curl -N",
             "");
 

@@ -75,7 +75,7 @@ class IntendedWritesTest {
                 "set prod/shop/app.yaml status 503",
                 "put prod/shop/app.yaml -f page.yaml",
                 "unset prod/shop/app.yaml status",
-                "delete prod/shop/app.yaml",
+                "file delete prod/shop/app.yaml",
                 "file import prod/shop/app.yaml page.yaml",
                 "release prod --set shop/app.yaml:status=503 --strategy immediate",
                 "apply prod source",

@@ -153,7 +153,7 @@ final class PrometheusIT {
         assertThat(terminal.attune("", "tune", "status", "prod/orders/lag")).contains("batch is false", "when │");
 
         terminal.until(
-                () -> terminal.attune("", "signals", "alerts", "prod/orders").contains("ReplicaLag"));
+                () -> terminal.attune("", "metrics", "alerts", "prod/orders").contains("ReplicaLag"));
         cluster.leader().kill();
         cluster.leader();
         terminal.until(() -> release(cluster, directory, "true", "lag=alert:ReplicaLag")
@@ -188,8 +188,8 @@ final class PrometheusIT {
             ServerCluster cluster, Path directory, String broken, String guard, String... options) throws Exception {
         Files.writeString(
                 directory.resolve("next.yaml"), "broken: " + broken + "\nbatch: true\nexport: true\nnext: 1\n");
-        List<String> command = new ArrayList<>(List.of(
-                "release", "prod", "--put=orders/application.yaml=next.yaml", "--strategy=progressive", "--wait"));
+        List<String> command = new ArrayList<>(
+                List.of("release", "prod", "--put=orders/application.yaml=next.yaml", "--strategy=staged", "--wait"));
         command.addAll(List.of("--stage", broken.equals("true") ? "1:120" : "1:3", "--guard", guard));
         command.addAll(List.of(options));
         return new InProcessCli(directory, String.join(",", cluster.endpoints()), cluster.token())

@@ -8,7 +8,6 @@ import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ConnectionSettings;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.FileAddress;
-import dev.attune.cli.command.support.FormerNames;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,7 +69,7 @@ final class WordCompleter {
         if (typed.startsWith("-"))
             return command.options().stream()
                     .filter(each -> !each.hidden())
-                    .flatMap(each -> FormerNames.listPresentNames(each).stream())
+                    .flatMap(each -> Stream.of(each.names()))
                     .filter(name -> name.startsWith("--"));
         if (!command.subcommands().isEmpty())
             return command.subcommands().values().stream()

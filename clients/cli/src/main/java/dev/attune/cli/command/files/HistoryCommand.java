@@ -48,7 +48,7 @@ public final class HistoryCommand extends BaseCommand {
     String address = "";
 
     @Option(
-            names = {"--overlay", "--cluster"},
+            names = "--overlay",
             paramLabel = "NAME",
             description = "The overlay of the file whose releases are listed (default: default).")
     @Nullable String cluster;

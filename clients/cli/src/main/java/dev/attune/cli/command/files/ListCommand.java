@@ -24,10 +24,7 @@ public final class ListCommand extends BaseCommand {
             description = "ENV lists its applications, ENV/APP its files (default: all environments).")
     String place = "";
 
-    @Option(
-            names = {"--overlay", "--cluster"},
-            paramLabel = "NAME",
-            description = "Only files of this overlay.")
+    @Option(names = "--overlay", paramLabel = "NAME", description = "Only files of this overlay.")
     @Nullable String cluster;
 
     @Override

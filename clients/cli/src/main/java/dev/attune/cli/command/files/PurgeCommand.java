@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The command {@code attune purge}. */
+/** The command {@code attune file purge}. */
 @Command(
         description = {
             "Delete an old release permanently, such as one with a plaintext password.",

@@ -65,7 +65,7 @@ public final class PutCommand extends BaseCommand implements CreatesNames {
     DryRunOption dryRun = new DryRunOption();
 
     @Option(
-            names = {"--if-release", "--base"},
+            names = "--if-release",
             paramLabel = "N",
             description = "Write only if N is still the current release. Use 0 to require a new file.")
     @Nullable Long base;

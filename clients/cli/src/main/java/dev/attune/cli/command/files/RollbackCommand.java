@@ -43,10 +43,7 @@ public final class RollbackCommand extends BaseCommand {
             description = "The number of the release to go back to.")
     @Nullable String release;
 
-    @Option(
-            names = {"--overlay", "--cluster"},
-            paramLabel = "NAME",
-            description = "The overlay of the file (default: default).")
+    @Option(names = "--overlay", paramLabel = "NAME", description = "The overlay of the file (default: default).")
     @Nullable String overlay;
 
     @Option(

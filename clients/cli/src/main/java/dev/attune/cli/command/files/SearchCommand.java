@@ -26,12 +26,6 @@ public final class SearchCommand extends BaseCommand {
             description = "The text to find. The search is case-insensitive.")
     String text = "";
 
-    @Option(names = "--env", hidden = true, paramLabel = "NAME", description = "Only this environment.")
-    @Nullable String environment;
-
-    @Option(names = "--app", hidden = true, paramLabel = "NAME", description = "Only this application.")
-    @Nullable String application;
-
     @Option(names = "--tag", paramLabel = "TAG", description = "Only files with this tag.")
     @Nullable String tag;
 
@@ -49,15 +43,11 @@ public final class SearchCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        if (place != null) {
-            String[] parts = place.split("/", 2);
-            environment = parts[0];
-            if (parts.length == 2) application = parts[1];
-        }
+        String[] parts = place == null ? new String[0] : place.split("/", 2);
         ApiPath path = ApiPath.of("search")
                 .query("q", text)
-                .query("env", environment)
-                .query("app", application)
+                .query("env", parts.length > 0 ? parts[0] : null)
+                .query("app", parts.length > 1 ? parts[1] : null)
                 .query("tag", tag)
                 .query("owner", owner);
         var response = HITS.read(context.client(), path, after, limit, next -> {});

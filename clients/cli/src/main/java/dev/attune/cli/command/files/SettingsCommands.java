@@ -13,7 +13,6 @@ import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandContext;
-import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.Durations;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.NameSuggester;
@@ -31,7 +30,6 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -40,14 +38,6 @@ import picocli.CommandLine.Parameters;
 /** The commands that show and change the settings of files and environments. */
 public final class SettingsCommands {
     private SettingsCommands() {}
-
-    public static CommandLine create() {
-        CommandLine settings =
-                CommandGroup.create("settings", "Show or change the settings of files and environments.");
-        settings.addSubcommand("file", new OfFile());
-        settings.addSubcommand("env", new OfEnvironment());
-        return settings;
-    }
 
     /** Creates the command for the settings of a file. */
     public static BaseCommand createForFile() {

@@ -61,8 +61,8 @@ public final class AgentCommand extends BaseCommand {
     private @Nullable ProgramPreset preset;
     private volatile @Nullable Config supervised;
 
-    @Parameters(arity = "0..1", paramLabel = "ENV/APP", description = "The application, for example prod/nginx.")
-    @Nullable String place;
+    @Parameters(paramLabel = "ENV/APP", description = "The application, for example prod/nginx.")
+    String place = "";
 
     @Option(names = "--dir", required = true, paramLabel = "DIR", description = "The directory to write the files to.")
     Path directory = Path.of("");

@@ -27,16 +27,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code attune effective}: shows the configuration that an instance would receive. */
+/** {@code attune application effective}: shows the configuration that an instance would receive. */
 @Command(description = "Show the values an instance gets, and the file each one comes from.")
 public final class EffectiveCommand extends BaseCommand {
     @Parameters(index = "0", paramLabel = "ENV/APP", description = "The application, for example prod/orders.")
     String address = "";
 
-    @Option(
-            names = {"--overlay", "--cluster"},
-            paramLabel = "NAME",
-            description = "The overlay of the instance (default: default).")
+    @Option(names = "--overlay", paramLabel = "NAME", description = "The overlay of the instance (default: default).")
     @Nullable String cluster;
 
     @Option(

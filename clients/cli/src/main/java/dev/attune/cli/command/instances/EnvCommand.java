@@ -19,17 +19,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code env} command. */
+/** The command {@code attune application variables}. */
 @Command(description = "Print the configuration of an application as environment variables.")
 public final class EnvCommand extends BaseCommand {
-    @Parameters(arity = "0..1", paramLabel = "ENV/APP", description = "The application, for example prod/orders.")
-    @Nullable String place;
+    @Parameters(paramLabel = "ENV/APP", description = "The application, for example prod/orders.")
+    String place = "";
 
     @Mixin
     SubscriptionOptions subscription = new SubscriptionOptions();

@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -96,20 +97,19 @@ public final class ExecCommand extends BaseCommand {
             description = "The program and its arguments, as in: attune exec prod/orders -- ./run.sh")
     List<String> command = new ArrayList<>();
 
-    /**
-     * Rewrites {@code exec ENV/APP} as {@code --env} and {@code --app}, so that other options can follow it. Everything
-     * after the first positional argument belongs to the program.
-     */
-    public static String[] expandAddress(String[] arguments) {
-        List<String> all = new ArrayList<>(List.of(arguments));
-        int place = all.indexOf("exec") + 1;
-        int end = all.contains("--") ? all.indexOf("--") : all.size();
-        if (place == 0 || place >= end || !all.get(place).matches("[^-/.][^/]*/[^/]+")) return arguments;
-        if (all.subList(0, end).stream().anyMatch(each -> each.startsWith("--env") || each.startsWith("--app")))
-            return arguments;
-        String[] parts = all.remove(place).split("/", -1);
-        all.addAll(place, List.of("--env", parts[0], "--app", parts[1]));
-        return all.toArray(String[]::new);
+    /** Returns whether the first argument of the command is {@code ENV/APP}. */
+    public static boolean isAddress(String first) {
+        return first.matches("[^-/.][^/]*/[^/]+");
+    }
+
+    /** Makes everything from the first positional argument on belong to the program. Options may still follow a leading {@code ENV/APP}. */
+    public static void configureParser(CommandLine exec) {
+        exec.setStopAtPositional(true);
+        exec.getCommandSpec().preprocessor((arguments, command, argument, info) -> {
+            if (!arguments.isEmpty() && isAddress(arguments.peek()))
+                exec.<ExecCommand>getCommand().subscription.place(arguments.pop());
+            return false;
+        });
     }
 
     @Override

@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,8 +30,8 @@ import picocli.CommandLine.Parameters;
             "This command only observes, so it does not vote to accept or reject a release during a rollout. To apply the changes, use attune agent or attune exec."
         })
 public final class WatchCommand extends BaseCommand {
-    @Parameters(arity = "0..1", paramLabel = "ENV/APP", description = "The application, for example prod/orders.")
-    @Nullable String place;
+    @Parameters(paramLabel = "ENV/APP", description = "The application, for example prod/orders.")
+    String place = "";
 
     @Mixin
     SubscriptionOptions subscription = new SubscriptionOptions();

@@ -32,7 +32,7 @@ public final class KvCommands {
         kv.addSubcommand("get", new Get());
         kv.addSubcommand("put", new Put());
         kv.addSubcommand("delete", new Delete(), "del");
-        kv.addSubcommand("list", new ListKeys(), "range");
+        kv.addSubcommand("list", new ListKeys());
         kv.addSubcommand("watch", new KvWatchCommand());
         kv.addSubcommand("follow", new KvFollowCommand());
         kv.addSubcommand("txn", new Txn());

@@ -74,9 +74,7 @@ public final class ApplyRollouts {
         if (options.ifBusy != null && options.ifBusy != RolloutOptions.IfBusy.refuse) return true;
         if (options.strategy == null || options.strategy == RolloutOptions.Strategy.policy)
             return options.wait && !step.rolloutPolicy().isEmpty();
-        return options.wait
-                && (options.strategy == RolloutOptions.Strategy.staged
-                        || options.strategy == RolloutOptions.Strategy.progressive);
+        return options.wait && options.strategy == RolloutOptions.Strategy.staged;
     }
 
     /** Waits for the rollouts of earlier runs if the user asks for that, and returns whether none is left. */

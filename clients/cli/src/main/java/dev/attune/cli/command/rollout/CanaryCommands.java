@@ -44,7 +44,7 @@ public final class CanaryCommands {
         CommandLine canary = CommandGroup.create("canary", "Release a file to selected instances first.");
         canary.addSubcommand("set", new SetRule());
         canary.addSubcommand("list", new ListRules());
-        canary.addSubcommand("release", new Promote(), "promote");
+        canary.addSubcommand("release", new Promote());
         canary.addSubcommand("drop", new Drop());
         return canary;
     }

@@ -56,10 +56,7 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
     @Parameters(index = "1", paramLabel = "ENV", description = "The target environment.")
     String target = "";
 
-    @Option(
-            names = {"--overlay", "--cluster"},
-            paramLabel = "NAME",
-            description = "Only the files of this overlay.")
+    @Option(names = "--overlay", paramLabel = "NAME", description = "Only the files of this overlay.")
     @Nullable String cluster;
 
     @Option(

@@ -42,7 +42,7 @@ public final class ReleaseCommand extends BaseCommand implements CreatesNames {
     Map<String, String> puts = new LinkedHashMap<>();
 
     @Option(
-            names = {"--rollback", "--return"},
+            names = "--rollback",
             paramLabel = "APP[/OVERLAY]/FILE=RELEASE",
             description = "Roll back a file to an earlier release. Repeatable.")
     Map<String, Long> rollbacks = new LinkedHashMap<>();

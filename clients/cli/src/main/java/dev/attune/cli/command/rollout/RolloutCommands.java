@@ -34,7 +34,7 @@ public final class RolloutCommands {
         rollout.addSubcommand(
                 "pause", step("pause", "Pause a rollout. A paused rollout can still roll back automatically."));
         rollout.addSubcommand("resume", step("resume", "Resume a paused rollout."));
-        rollout.addSubcommand("advance", step("promote", "Start the next rollout stage now."), "promote");
+        rollout.addSubcommand("advance", step("promote", "Start the next rollout stage now."));
         rollout.addSubcommand("abort", step("abort", "Abort a rollout and restore the previous releases."));
         return rollout;
     }
@@ -179,7 +179,7 @@ public final class RolloutCommands {
         public Integer call() {
             ApiPath path = which.path().resolve(word).queryUnlessEmpty("message", message.text());
             var response = context.client().call(ApiRequest.of("POST", path), RolloutResponse.class);
-            context.answer(response, rollout -> RolloutView.line(rollout));
+            context.answer(response, RolloutView::line);
             return 0;
         }
     }

@@ -15,7 +15,6 @@ import dev.attune.cli.output.Terminal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,8 +26,6 @@ final class RolloutOptions {
         checked,
         atomic,
         staged,
-        /** The former name of {@link #staged}, which the API uses. */
-        progressive,
         immediate,
         policy
     }
@@ -80,7 +77,7 @@ final class RolloutOptions {
     List<String> guards = new ArrayList<>();
 
     @Option(
-            names = {"--guard-file", "--guards"},
+            names = "--guard-file",
             paramLabel = "LOCAL",
             description = "staged: read the guards from this local file, which may be a policy.")
     @Nullable String guardFile;
@@ -106,7 +103,7 @@ final class RolloutOptions {
     double lostAfter = 20;
 
     @Option(
-            names = {"--if-busy", "--taken"},
+            names = "--if-busy",
             paramLabel = "ACTION",
             description =
                     "If another rollout is changing one of the files: ${COMPLETION-CANDIDATES} (default: refuse). With queue, an edit of other keys keeps the command waiting until that rollout has ended.")
@@ -162,7 +159,7 @@ final class RolloutOptions {
         return new StartRolloutRequest(
                 emptyToNull(message),
                 emptyToNull(files),
-                strategy == null ? null : chosen().name(),
+                toApiName(),
                 quorum,
                 new StartRolloutRequest.Deadlines(deadline, deadline, deadline, deadline, lostAfter, null),
                 emptyToNull(stages.stream().map(RolloutOptions::parseStage).toList()),
@@ -183,20 +180,19 @@ final class RolloutOptions {
     private void warnOfIgnoredOptions(Terminal terminal) {
         if (restart == null && !restarts.all && restarts.isGiven())
             terminal.say("warning: --restart-batch and --restart-timeout have no effect without --restart");
-        if (!stages.isEmpty()) warnUnless(Strategy.progressive, "--stage", terminal);
-        if (inconclusive != null) warnUnless(Strategy.progressive, "--on-inconclusive", terminal);
+        if (!stages.isEmpty()) warnUnless(Strategy.staged, "--stage", terminal);
+        if (inconclusive != null) warnUnless(Strategy.staged, "--on-inconclusive", terminal);
         if (quorum != null && strategy != null) warnUnless(Strategy.atomic, "--quorum", terminal);
     }
 
     private void warnUnless(Strategy needed, String option, Terminal terminal) {
-        if (strategy == null || chosen() != needed)
-            terminal.say("warning: " + option + " has no effect without --strategy "
-                    + RolloutView.showStrategy(needed.name()));
+        if (strategy != needed) terminal.say("warning: " + option + " has no effect without --strategy " + needed);
     }
 
-    /** Returns the strategy that was given, as the API calls it. */
-    private Strategy chosen() {
-        return strategy == Strategy.staged ? Strategy.progressive : Objects.requireNonNull(strategy);
+    /** Returns the strategy that was given, as the API calls it; null for none. */
+    private @Nullable String toApiName() {
+        if (strategy == null) return null;
+        return strategy == Strategy.staged ? "progressive" : strategy.name();
     }
 
     private String guardText(CommandContext context) throws IOException {

@@ -97,18 +97,20 @@ public final class ArgumentErrors implements IParameterExceptionHandler {
             List<String> names = command.getSubcommands().values().stream()
                     .map(CommandLine::getCommandName)
                     .toList();
-            List<CommandLine> nested = CommandFinder.find(command, List.of(word));
-            if (nested.size() == 1 && !SYNONYMS.containsKey(word))
-                return "unknown command '" + word + "'" + suggest(Optional.of(CommandFinder.join(nested)));
-            String synonym = SYNONYMS.getOrDefault(word, word);
-            String prefix = command.getCommandSpec().qualifiedName() + " ";
-            Optional<String> nearest = SpellChecker.findNearest(names.contains(synonym) ? synonym : word, names)
-                    .map(name -> FormerNames.toPresentCommand(prefix + name).replace(prefix, ""));
-            return "unknown command '" + word + "'" + suggest(nearest);
+            return "unknown command '" + word + "'" + suggest(findCommand(command, word, names));
         }
         boolean takesContent = command.getCommandSpec().findOption("-f") != null
                 && !command.getCommandName().equals("set");
         return "unexpected argument '" + word + "'" + (takesContent ? "; did you mean -f " + word + "?" : "");
+    }
+
+    /** Returns the commands that a word may mean: a synonym, those of that name further down, or a similar name. */
+    private static Optional<String> findCommand(CommandLine group, String word, List<String> names) {
+        String synonym = SYNONYMS.getOrDefault(word, word);
+        if (names.contains(synonym)) return Optional.of(synonym);
+        List<CommandLine> nested =
+                CommandFinder.find(group, synonym.equals(word) ? List.of(word) : List.of("file", synonym));
+        return nested.isEmpty() ? SpellChecker.findNearest(word, names) : Optional.of(CommandFinder.join(nested));
     }
 
     private static String suggest(Optional<String> nearest) {

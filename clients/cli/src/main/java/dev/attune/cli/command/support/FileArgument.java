@@ -13,10 +13,7 @@ public final class FileArgument {
             description = "The file, for example prod/orders/application.yaml.")
     public String address = "";
 
-    @Option(
-            names = {"--overlay", "--cluster"},
-            paramLabel = "NAME",
-            description = "The overlay of the file (default: default).")
+    @Option(names = "--overlay", paramLabel = "NAME", description = "The overlay of the file (default: default).")
     public @Nullable String cluster;
 
     public Coordinate file() {

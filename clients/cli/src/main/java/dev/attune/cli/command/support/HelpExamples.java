@@ -12,9 +12,9 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class HelpExamples {
     private HelpExamples() {}
 
-    /** Returns the examples of a command. A command with a former name gets those of its present name. */
+    /** Returns the examples of a command. */
     public static List<String> find(CommandSpec command) {
-        String prefix = FormerNames.toPresentCommand(command.qualifiedName()) + " ";
+        String prefix = command.qualifiedName() + " ";
         return readAll().stream()
                 .filter(line -> (line + " ").startsWith(prefix))
                 .limit(command.subcommands().isEmpty() ? Long.MAX_VALUE : 1)

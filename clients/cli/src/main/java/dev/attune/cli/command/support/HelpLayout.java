@@ -122,7 +122,7 @@ public final class HelpLayout {
     private static String listOptions(Help help, String heading, List<OptionSpec> options) {
         if (options.isEmpty()) return "";
         Help.Layout layout = help.createDefaultLayout();
-        layout.addOptions(options.stream().map(HelpLayout::withoutFormerNames).toList(), help.parameterLabelRenderer());
+        layout.addOptions(options, help.parameterLabelRenderer());
         return "\n" + heading + ":\n" + layout;
     }
 
@@ -132,14 +132,6 @@ public final class HelpLayout {
         boolean shared = command.mixins().values().stream()
                 .anyMatch(mixin -> mixin.options().contains(option));
         return shared ? 2 : 1;
-    }
-
-    private static OptionSpec withoutFormerNames(OptionSpec option) {
-        // A copy belongs to no command, which picocli needs to render a negatable option.
-        if (option.negatable()) return option;
-        return option.toBuilder()
-                .names(FormerNames.listPresentNames(option).toArray(String[]::new))
-                .build();
     }
 
     private static boolean isStandard(OptionSpec option) {

@@ -18,10 +18,7 @@ final class ProtectionHelp {
             "attune canary set", UNTESTED,
             "attune canary drop", UNTESTED,
             "attune tune pin", UNTESTED,
-            "attune change schedule", TESTED,
-            "attune import-env", TESTED,
-            "attune follow", TESTED,
-            "attune mirror", TESTED);
+            "attune change schedule", TESTED);
 
     private ProtectionHelp() {}
 

@@ -25,14 +25,13 @@ import picocli.CommandLine.Option;
 
 /** The options that select the configuration that a command subscribes to as an instance. Filled by picocli. */
 public final class SubscriptionOptions {
-    @Option(names = "--env", hidden = true, paramLabel = "NAME", description = "The environment, in place of ENV/APP.")
+    /** Empty until {@link #place} is called, as is the application. */
     public String environment = "";
 
-    @Option(names = "--app", hidden = true, paramLabel = "NAME", description = "The application, in place of ENV/APP.")
     public String application = "";
 
     @Option(
-            names = {"--overlay", "--cluster"},
+            names = "--overlay",
             paramLabel = "NAME",
             defaultValue = Coordinate.DEFAULT_CLUSTER,
             description = "The overlay whose files this instance reads (default: ${DEFAULT-VALUE}).")
@@ -76,26 +75,18 @@ public final class SubscriptionOptions {
 
     private @Nullable Connection connection;
 
-    /** Sets the environment and the application from {@code ENV/APP}, unless the argument is null. */
-    public void place(@Nullable String place) {
-        if (place != null) {
-            String[] parts = place.split("/", -1);
-            if (parts.length != 2)
-                throw new IllegalArgumentException("application: " + place + " (expected: ENV/APP, as in prod/orders)");
-            if (!environment.isEmpty() && !environment.equals(parts[0])
-                    || !application.isEmpty() && !application.equals(parts[1]))
-                throw new IllegalArgumentException(
-                        place + " and --env, --app name different applications (expected: ENV/APP only)");
-            environment = parts[0];
-            application = parts[1];
-        }
-        if (environment.isEmpty() || application.isEmpty())
-            throw new IllegalArgumentException("no application given (expected: ENV/APP, as in prod/orders)");
+    /** Sets the environment and the application from {@code ENV/APP}. */
+    public void place(String place) {
+        String[] parts = place.split("/", -1);
+        if (parts.length != 2 || parts[0].isEmpty() || parts[1].isEmpty())
+            throw new IllegalArgumentException("application: " + place + " (expected: ENV/APP, as in prod/orders)");
+        environment = parts[0];
+        application = parts[1];
     }
 
-    /** Returns the program and its arguments, after consuming a leading {@code ENV/APP} and {@code --}. */
+    /** Returns the program and its arguments, after consuming {@code ENV/APP} and {@code --} unless that is known. */
     public List<String> program(List<String> words) {
-        if (!environment.isEmpty() && !application.isEmpty()) return words;
+        if (!environment.isEmpty()) return words;
         place(words.get(0));
         int start = words.size() > 1 && words.get(1).equals("--") ? 2 : 1;
         if (start == words.size())

@@ -231,8 +231,8 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
         SourceClient source = options.connect(context, environment, origin.locate());
         String every = Objects.requireNonNullElse(poll.every, origin instanceof GitSource ? "30s" : "10s");
         try (var loop = new SyncLoop(context, source, rollouts, message.text())) {
-            if (poll.listen != null) loop.listen("--listen", poll.listen);
-            return loop.run(false, every, () -> origin.sync(loop, pruneRule));
+            if (poll.listen != null) loop.listen(poll.listen);
+            return loop.run(every, () -> origin.sync(loop, pruneRule));
         }
     }
 
@@ -288,7 +288,7 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
         warnings.check(context, vote == null && !plan.changes().isEmpty() ? NOT_ASKED : vote);
         if (replaceSettings && result.isComplete()) {
             if (release) rules.store(true);
-            rules.describe(true).ifPresent(context.terminal()::say);
+            rules.describe().ifPresent(context.terminal()::say);
         }
         if (check && plan.hasDrift()) return DRIFT;
         return Math.max(rollouts.exitCode(), result.hasFailed() ? 1 : 0);

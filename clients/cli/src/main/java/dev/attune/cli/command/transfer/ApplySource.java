@@ -29,8 +29,8 @@ interface ApplySource extends AutoCloseable {
         return PruneRule.ALWAYS;
     }
 
-    /** Runs one round of a loop, and returns the exit code for a single run. */
-    int sync(SyncLoop loop, PruneRule prune) throws IOException, InterruptedException;
+    /** Runs one round of a loop. */
+    void sync(SyncLoop loop, PruneRule prune) throws IOException, InterruptedException;
 
     @Override
     default void close() {}

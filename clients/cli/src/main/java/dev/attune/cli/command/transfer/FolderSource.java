@@ -64,12 +64,12 @@ record FolderSource(
     }
 
     @Override
-    public int sync(SyncLoop loop, PruneRule prune) throws IOException, InterruptedException {
+    public void sync(SyncLoop loop, PruneRule prune) throws IOException, InterruptedException {
         GitCheckout checkout = readCheckout();
         Optional<GitHistory> history = checkout.history();
         ApplyPlan plan = loop.plan(readFiles(), prune, checkout);
         plan.requireValid(environment, "nothing was applied");
         String title = history.map(each -> each.head().subject()).orElse("Apply " + path.getFileName());
-        return loop.execute(plan, title, history).hasFailed() ? ApplyCommand.DRIFT : 0;
+        loop.execute(plan, title, history);
     }
 }

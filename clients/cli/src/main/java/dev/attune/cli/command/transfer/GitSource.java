@@ -56,7 +56,7 @@ final class GitSource implements ApplySource {
     }
 
     @Override
-    public int sync(SyncLoop loop, PruneRule prune) throws IOException, InterruptedException {
+    public void sync(SyncLoop loop, PruneRule prune) throws IOException, InterruptedException {
         Commit commit = fetch();
         String name = name(commit);
         GitCheckout checkout = GitCheckout.of(branch.history(commit, git.prefix()));
@@ -66,14 +66,13 @@ final class GitSource implements ApplySource {
             plan.files()
                     .forEach(each -> loop.report(FileAddress.show(each.file()) + " differs from " + name
                             + ". The next commit, or --self-heal, undoes that."));
-            return plan.hasDrift() ? ApplyCommand.DRIFT : 0;
+            return;
         }
         if (plan.hasDrift()) loop.report(name + ": " + commit.subject());
         PlanResult result = loop.execute(plan, commit.subject(), checkout.history());
         if (result.isComplete()
                 && plan.releasing() == 0
                 && plan.listContinuing().isEmpty()) appliedCommit = commit.id();
-        return result.hasFailed() ? ApplyCommand.DRIFT : 0;
     }
 
     private Commit fetch() throws IOException {

@@ -36,12 +36,8 @@ final class ImportedRules {
         return wanted.properties().stream().anyMatch(each -> !each.getValue().equals(present.get(each.getKey())));
     }
 
-    Optional<String> describe(boolean replace) {
-        if (!differ()) return Optional.empty();
-        return Optional.of((isStored(replace)
-                        ? "Settings of the environment: "
-                        : "The environment keeps its own settings (approvals, freezes, retention, tuning budgets). To import those of the export, use --replace-settings: ")
-                + CliJson.line(wanted));
+    Optional<String> describe() {
+        return differ() ? Optional.of("Settings of the environment: " + CliJson.line(wanted)) : Optional.empty();
     }
 
     /** Stores the settings if the environment has none, or if {@code replace} is set. */

@@ -3,7 +3,6 @@ package dev.attune.cli.command.transfer;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner.PruneRule;
-import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.migration.SourceSystem;
@@ -39,9 +38,7 @@ final class MirrorSource implements ApplySource {
     private SourceServer connect(MirrorOptions mirror) throws IOException {
         String secret = mirror.readCredential(context);
         if (options.form == SourceSystem.NACOS) return new NacosServer(address, part(), secret);
-        if (options.form == SourceSystem.APOLLO)
-            return new ApolloPortal(address, part(), secret, mirror.owners, mirror.configService);
-        throw new IllegalArgumentException("--from: " + options.form + " (expected: nacos or apollo)");
+        return new ApolloPortal(address, part(), secret, mirror.owners, mirror.configService);
     }
 
     @Override
@@ -67,17 +64,12 @@ final class MirrorSource implements ApplySource {
     }
 
     @Override
-    public int sync(SyncLoop loop, PruneRule prune) throws IOException, InterruptedException {
+    public void sync(SyncLoop loop, PruneRule prune) throws IOException, InterruptedException {
         ImportedEnvironment imported = readFiles();
         ApplyPlan plan = loop.plan(imported, prune, GitCheckout.NONE);
         imported.refused().forEach(each -> loop.report("not mirrored: " + each.path() + ": " + each.reason()));
         plan.problems().forEach(each -> loop.report("not mirrored: " + each.path() + ": " + each.problem()));
-        PlanResult result = loop.execute(plan, describe(), Optional.empty());
-        int invalid = imported.refused().size() + plan.problems().size();
-        if (!loop.isRepeating() && invalid > 0)
-            throw new IllegalArgumentException("files that were not mirrored: " + invalid
-                    + ". Correct them on the other server, or use --rename or --exclude.");
-        return result.hasFailed() ? ApplyCommand.DRIFT : 0;
+        loop.execute(plan, describe(), Optional.empty());
     }
 
     /** Prints the differences between the responses of the two servers, and returns the exit code. */

@@ -12,6 +12,7 @@ import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.Durations;
 import dev.attune.cli.migration.ImportedEnvironment;
+import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.WarningLog;
 import dev.attune.cli.repository.GitCheckout;
 import dev.attune.cli.repository.GitHistory;
@@ -27,7 +28,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Applies a source once or repeatedly. A message that stays the same from one round to the next is printed once. */
+/** Applies a source repeatedly. A message that stays the same from one round to the next is printed once. */
 final class SyncLoop implements AutoCloseable {
     private final CommandContext context;
     private final SourceClient source;
@@ -37,7 +38,6 @@ final class SyncLoop implements AutoCloseable {
     private Set<String> previous = Set.of();
     private Set<String> current = new HashSet<>();
     private boolean first = true;
-    private boolean repeating;
     private String roundResult = SourceStatusRequest.OK;
     private @Nullable String invalidFile;
     private boolean reportedOk;
@@ -45,10 +45,10 @@ final class SyncLoop implements AutoCloseable {
     /** Null unless requests wake the loop. */
     private @Nullable HttpServer listener;
 
-    /** One round. It returns the exit code for a single run. */
+    /** One round. */
     @FunctionalInterface
     interface Round {
-        int run() throws IOException, InterruptedException;
+        void run() throws IOException, InterruptedException;
     }
 
     /** @param message replaces the release messages of the source; empty to keep them */
@@ -59,10 +59,9 @@ final class SyncLoop implements AutoCloseable {
         this.message = message;
     }
 
-    int run(boolean once, String every, Round round) throws IOException, InterruptedException {
+    /** Runs rounds until the thread is interrupted. */
+    int run(String every, Round round) throws IOException, InterruptedException {
         long seconds = Durations.seconds("--every", every);
-        if (once) return round.run();
-        repeating = true;
         while (true) {
             try {
                 roundResult = SourceStatusRequest.OK;
@@ -99,15 +98,11 @@ final class SyncLoop implements AutoCloseable {
         reportedOk = source.tryReportStatus(new SourceStatusRequest(result, everySeconds, invalidFile)) && ok;
     }
 
-    boolean isRepeating() {
-        return repeating;
-    }
-
-    /** Starts the next round early whenever the address, which {@code option} gave, receives a request. */
-    void listen(String option, String address) throws IOException {
+    /** Starts the next round early whenever the address receives a request. */
+    void listen(String address) throws IOException {
         int colon = address.lastIndexOf(':');
         if (colon < 1 || !address.substring(colon + 1).matches("[0-9]{1,5}"))
-            throw new IllegalArgumentException(option + ": " + address + " (expected: HOST:PORT)");
+            throw new IllegalArgumentException("--listen: " + address + " (expected: HOST:PORT)");
         listener = HttpServer.create(
                 new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))), 0);
         listener.createContext("/", exchange -> {
@@ -155,7 +150,7 @@ final class SyncLoop implements AutoCloseable {
                     plan.changes().get(i).files().forEach(each -> context.terminal()
                             .print(PlanText.describe(each)));
         } else if (first || !previous.containsAll(lines)) {
-            ImportReport.print(context, source, plan, result, Optional.empty());
+            context.terminal().print(CliJson.pretty(CliJson.tree(SyncReport.of(source, plan, result))));
         }
         lines.forEach(this::report);
         if (result.hasFailed()) roundResult = SourceStatusRequest.REFUSED;

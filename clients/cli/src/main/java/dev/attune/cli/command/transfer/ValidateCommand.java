@@ -34,7 +34,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The command {@code attune validate}. */
+/** The command {@code attune file validate}. */
 @Command(
         description = {
             "Validate local files without a server, for example in CI.",

@@ -8,14 +8,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 final class ExecCommandTest {
     @Test
     void applicationBeforeOtherOptions_isRead() {
-        assertThat(ExecCommand.expandAddress(new String[] {"exec", "prod/orders", "--once", "--", "ls", "a/b"}))
-                .containsExactly("exec", "--env", "prod", "--app", "orders", "--once", "--", "ls", "a/b");
-        String[] old = {"exec", "--env", "prod", "--app", "orders", "bin/run"};
-        assertThat(ExecCommand.expandAddress(old)).isSameAs(old);
+        var exec = new ExecCommand();
+        var parser = new CommandLine(exec);
+        ExecCommand.configureParser(parser);
+
+        parser.parseArgs("prod/orders", "--once", "bin/run", "--pristine", "--", "a/b");
+
+        assertThat(exec.subscription.application).isEqualTo("orders");
+        assertThat(exec.once).isTrue();
+        assertThat(exec.subscription.program(exec.command)).containsExactly("bin/run", "--pristine", "--", "a/b");
     }
 
     @Test

@@ -28,7 +28,7 @@ final class RolloutOptionsTest {
 
     @Test
     void optionOfAnotherStrategy_causesAWarning() throws IOException {
-        parse("--stage=1", "--on-inconclusive=hold", "--strategy=progressive");
+        parse("--stage=1", "--on-inconclusive=hold", "--strategy=staged");
         parse("--quorum=50");
         assertThat(errors.toString(UTF_8)).isEmpty();
 

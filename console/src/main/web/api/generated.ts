@@ -607,18 +607,17 @@ export interface components {
             mode: string;
             reason: string;
             wanted: string;
-            clamped?: string;
-            detail?: string;
+            clamped: string;
+            detail: string;
             /** Format: double */
             acknowledged: number;
-            lastGood?: string;
+            lastGood: string;
             tripped: string;
-            passed?: string[];
+            passed: string[];
             evidence: {
                 [key: string]: unknown;
             };
-            signals?: components["schemas"]["DecisionExplanationSignal"][];
-            missing?: string;
+            signals: components["schemas"]["DecisionExplanationSignal"][];
         };
         DecisionExplanationModel: {
             /** Format: double */
@@ -2038,7 +2037,7 @@ export interface components {
             policy: string;
             /** @description The policy with its preset expanded. */
             yaml: string;
-            /** @description The metric of a goal, the trigger of a threshold, or the reward of hill climbing. */
+            /** @description The metric of a goal, or the trigger of a threshold. */
             expression: string;
             /** @description below, above or track; null without a goal. */
             direction?: string | null;
@@ -2116,7 +2115,6 @@ export interface components {
             decision: number;
             from: string;
             to: string;
-            trial: boolean;
         };
         PolicyInfoRange: {
             /** Format: double */
@@ -2186,50 +2184,6 @@ export interface components {
             environment?: string;
             /** @description The affected applications; empty for the whole environment. */
             applications?: string[];
-        };
-        ProfileRequest: {
-            tried?: components["schemas"]["ProfileRequestTrial"][];
-        };
-        ProfileRequestTrial: {
-            /** Format: double */
-            value?: number;
-            /**
-             * Format: double
-             * @description Seconds before the request.
-             */
-            from?: number;
-            /**
-             * Format: double
-             * @description Seconds before the request.
-             */
-            to?: number;
-            instances?: string[];
-        };
-        ProfileResponse: {
-            /** Format: double */
-            gain?: number;
-            /** Format: double */
-            error?: number;
-            /** Format: double */
-            noise?: number;
-            /** Format: int32 */
-            delayTicks?: number;
-            /** Format: int32 */
-            settings?: number;
-            /** Format: double */
-            r2?: number;
-            /** Format: double */
-            spearman?: number;
-            by?: string;
-            time?: string;
-            /** @description If present, no gain fits and all other fields are absent. */
-            knee?: components["schemas"]["ProfileResponseKnee"];
-        };
-        ProfileResponseKnee: {
-            /** Format: double */
-            met: number;
-            /** Format: double */
-            missed: number;
         };
         ProgressEvent: {
             /** Format: int64 */
@@ -3454,10 +3408,6 @@ export type PolicyMeasurementsPoint = components['schemas']['PolicyMeasurementsP
 export type Problem = components['schemas']['Problem'];
 export type ProblemList = components['schemas']['ProblemList'];
 export type ProblemListEntry = components['schemas']['ProblemListEntry'];
-export type ProfileRequest = components['schemas']['ProfileRequest'];
-export type ProfileRequestTrial = components['schemas']['ProfileRequestTrial'];
-export type ProfileResponse = components['schemas']['ProfileResponse'];
-export type ProfileResponseKnee = components['schemas']['ProfileResponseKnee'];
 export type ProgressEvent = components['schemas']['ProgressEvent'];
 export type PromoteRequest = components['schemas']['PromoteRequest'];
 export type PromoteResponse = components['schemas']['PromoteResponse'];

@@ -82,7 +82,7 @@ export type RolloutInstance = Narrow<Api.RolloutInstanceListTarget, { state: Ins
 export type Judged = Api.StageAssessment;
 export type Guard = Api.StageAssessmentCheck;
 
-export type Policy = Narrow<Api.PolicyInfo, { mode: "off" | "shadow" | "recommend" | "approve" | "auto" }>;
+export type Policy = Narrow<Api.PolicyInfo, { mode: "off" | "recommend" | "approve" | "auto" }>;
 export type PolicyMeasurements = Api.PolicyMeasurements;
 export type PolicyDescription = Api.PolicyDescription;
 export type Decision = Api.DecisionListEntry;

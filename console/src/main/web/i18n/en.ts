@@ -896,7 +896,7 @@ export const en = {
   minimum: "Minimum",
   maximum: "Maximum",
   mode: "Mode",
-  modes: { off: "Off", shadow: "Shadow", recommend: "Recommend", approve: "Needs approval", auto: "Automatic" },
+  modes: { off: "Off", recommend: "Recommend", approve: "Needs approval", auto: "Automatic" },
   noPolicies: "No policies yet. A policy adjusts one key so that a metric meets its goal.",
   policy: "Policy",
   lastDecision: "Last decision",

@@ -39,6 +39,7 @@ export const findingTitles = {
   "rollout-held": "Rollout on hold",
   "rollout-paused": "Rollout paused",
   "rule-matches-nothing": "Rule matches nothing",
+  "policy-unsupported": "Policy needs a change",
   "schedule-held": "Schedule on hold",
   "secret-denied": "Secret denied",
   "secret-key-file-invalid": "Invalid key file",

@@ -39,6 +39,7 @@ export const findingTitles = {
   "rollout-held": "发布已挂起",
   "rollout-paused": "发布已暂停",
   "rule-matches-nothing": "规则未匹配任何对象",
+  "policy-unsupported": "调优策略需要修改",
   "schedule-held": "定时发布已挂起",
   "secret-denied": "无权读取密文",
   "secret-key-file-invalid": "密钥文件无效",

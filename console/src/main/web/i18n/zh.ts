@@ -854,7 +854,7 @@ export const zh: Words = {
   minimum: "最小值",
   maximum: "最大值",
   mode: "模式",
-  modes: { off: "关闭", shadow: "仅记录", recommend: "仅建议", approve: "需要审批", auto: "自动" },
+  modes: { off: "关闭", recommend: "仅建议", approve: "需要审批", auto: "自动" },
   noPolicies: "还没有策略。策略会调整一个配置项，使指标达到目标。",
   policy: "策略",
   lastDecision: "最近的决策",

@@ -66,7 +66,7 @@ export function DecisionPage({ id, number, query }: { id: PolicyName; number: nu
                 ]}
               />
             </Card>
-            {now.signals && (
+            {now.signals.length > 0 && (
               <Card>
                 <Table
                   rows={now.signals.flatMap(({ inputs }) => inputs)}
@@ -94,7 +94,7 @@ export function DecisionPage({ id, number, query }: { id: PolicyName; number: nu
               <Table
                 rows={[
                   ...Object.entries(now.evidence),
-                  [t.checksPassed, now.passed?.join(", ")],
+                  [t.checksPassed, now.passed.join(", ")],
                   [t.reason, localize(now.detail)],
                 ].filter(([, value]) => value === 0 || value)}
                 columns={[
@@ -115,6 +115,6 @@ export function DecisionPage({ id, number, query }: { id: PolicyName; number: nu
 
 /** Returns the query of a goal's metric, or an empty string if the metric combines several. */
 function findMetricQuery({ signals }: Explained): string {
-  const inputs = signals?.find(({ name }) => name === "metric")?.inputs ?? [];
+  const inputs = signals.find(({ name }) => name === "metric")?.inputs ?? [];
   return inputs.length === 1 ? inputs[0]!.question : "";
 }

@@ -184,7 +184,7 @@ final class AttuneCliTest {
                 .isZero();
         assertThat(out()).contains("done: release 4");
         assertThat(run("", "tune", "revert", "prod/orders/queue", "7")).isZero();
-        assertThat(run("", "tune", "pin", "prod/orders", "queue.size=64", "--for", "2h", "--why", "sale"))
+        assertThat(run("", "tune", "pin", "prod/orders", "queue.size=64", "--for", "2h", "-m", "sale"))
                 .isZero();
         assertThat(run("", "tune", "unpin", "prod/orders", "queue.size")).isZero();
         assertThat(run("", "tune", "pause", "prod/orders/queue", "--for", "30m"))
@@ -196,7 +196,6 @@ final class AttuneCliTest {
         assertThat(run("kind: x", "tune", "backtest", "prod/orders", "-", "--since", "2h"))
                 .isZero();
         assertThat(run("", "tune", "timeline", "prod/orders", "queue.size")).isZero();
-        assertThat(run("", "tune", "profile", "prod/orders/queue")).isZero();
 
         String orders = "/api/v1/envs/prod/apps/orders/tune";
         assertThat(seen.stream().map(Seen::call))
@@ -213,8 +212,7 @@ final class AttuneCliTest {
                         "PUT /api/v1/envs/prod/tune/kill-switch",
                         "DELETE " + orders + "/kill-switch",
                         "POST " + orders + "/backtest?seconds=7200",
-                        "GET " + orders + "/timeline?key=queue.size&limit=30",
-                        "POST " + orders + "/policies/queue/profile");
+                        "GET " + orders + "/timeline?key=queue.size&limit=30");
         assertThat(run("", "tune", "pause", "prod/orders")).isEqualTo(ExitCode.USAGE.number());
     }
 

@@ -31,24 +31,21 @@ public record DecisionExplanation(
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Point(double value, double metric, @Nullable Double throughput) {}
 
-    /** The proposal and the safety checks. Hill climbing has none of the optional fields. */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
+    /** The proposal and the safety checks. */
     public record Reasoning(
             String version,
             String mode,
             String reason,
             String wanted,
-            @Nullable String clamped,
-            @Nullable String detail,
+            String clamped,
+            String detail,
             double acknowledged,
-            @Nullable String lastGood,
+            String lastGood,
             String tripped,
-            @Nullable List<String> passed) {}
+            List<String> passed) {}
 
-    /** The measurements. Hill climbing has {@code missing} instead of {@code signals}. */
-    @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Inputs(
-            Map<String, @Nullable Object> evidence, @Nullable List<Signal> signals, @Nullable String missing) {}
+    /** The measurements. */
+    public record Inputs(Map<String, @Nullable Object> evidence, List<Signal> signals) {}
 
     /** An evaluated expression. */
     public record Signal(String name, @Nullable Double value, String missing, List<Reading> inputs) {}

@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 public record PolicyDescription(
         String policy,
         @JsonPropertyDescription("The policy with its preset expanded.") String yaml,
-        @JsonPropertyDescription("The metric of a goal, the trigger of a threshold, or the reward of hill climbing.")
-                String expression,
+        @JsonPropertyDescription("The metric of a goal, or the trigger of a threshold.") String expression,
         @JsonPropertyDescription("below, above or track; null without a goal.") @Nullable String direction,
         @Nullable Double goal,
         @JsonPropertyDescription("The value that people released for the key; null if the file lacks the key.")

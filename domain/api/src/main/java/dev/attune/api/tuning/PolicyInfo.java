@@ -60,7 +60,7 @@ public record PolicyInfo(
     public record Waiting(long decision, String from, String to, String until, List<String> approvers) {}
 
     /** A change that is being rolled out. */
-    public record Moving(long rollout, long decision, String from, String to, boolean trial) {}
+    public record Moving(long rollout, long decision, String from, String to) {}
 
     /** A change whose effect is being checked. */
     public record Verifying(String since, String before) {}

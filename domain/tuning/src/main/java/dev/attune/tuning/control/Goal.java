@@ -6,20 +6,15 @@ package dev.attune.tuning.control;
  * @param value the target, in the metric's unit
  * @param kind how strictly the goal is enforced
  * @param direction on which side of the target the metric must stay
- * @param log whether the policy's gain is an elasticity rather than a slope
  * @param deadBand the relative deviation below which nothing is changed
- * @param share the number of keys that move the metric at the same time; each corrects its part of the deviation
- *     (SmartConf's interaction factor)
  */
-public record Goal(double value, Kind kind, Direction direction, boolean log, double deadBand, int share) {
+public record Goal(double value, Kind kind, Direction direction, double deadBand) {
     /** How strictly a goal is enforced. */
     public enum Kind {
         /** A target that may be missed. */
         SOFT,
         /** A limit. The controller aims at its safe side, and reacts urgently when the metric comes close. */
-        HARD,
-        /** A hard limit that also restores the last safe value immediately when it is crossed. */
-        SUPERHARD
+        HARD
     }
 
     /** On which side the metric must stay. */
@@ -31,10 +26,8 @@ public record Goal(double value, Kind kind, Direction direction, boolean log, do
 
     public Goal {
         if (!Double.isFinite(value)) throw new IllegalArgumentException("goal: " + value + " (expected: finite)");
-        if (log && value <= 0) throw new IllegalArgumentException("goal: " + value + " (expected: > 0 in log space)");
         if (!(deadBand >= 0 && deadBand < 1))
             throw new IllegalArgumentException("deadBand: " + deadBand + " (expected: 0..1)");
-        if (share < 1) throw new IllegalArgumentException("share: " + share + " (expected: >= 1)");
         if (kind != Kind.SOFT && direction == Direction.TRACK)
             throw new IllegalArgumentException("direction: track (expected: below or above of a hard goal)");
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * the completed work respond to the key. {@link ReliefPlanner} leaves the declared value while the goal is missed, and
  * {@link ReturnPlanner} returns to it. A goal with a set point uses {@link SetPointPlanner} instead of both.
  *
- * @param prior the typed or profiled gain, which is the first estimate; null without one
+ * @param prior the gain that the policy states, which is the first estimate; null without one
  * @param range the values that the key may take
  */
 public record GoalController(Goal goal, @Nullable Model prior, ValueRange range, Timing timing, KeyDirection direction)
@@ -220,7 +220,7 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
     double margin() {
         if (goal.direction() == Goal.Direction.TRACK) return 0;
         if (prior == null) return 2 * goal.deadBand();
-        return goal.isHard() ? prior.margin() : 0;
+        return goal.isHard() ? Model.MARGIN : 0;
     }
 
     /** Returns the value of the metric at which moves aim. */

@@ -108,9 +108,8 @@ final class GoalModel {
                     sign() * (isCapacity() ? CAPACITY_ELASTICITY : USUAL_ELASTICITY),
                     goal.value(),
                     controller.range().step());
-        ResponseCurve typed =
-                ResponseCurve.of(prior.gain(), goal.value(), controller.range().step());
-        return goal.log() ? typed : typed.withGain(prior.gain(), key, metric);
+        return ResponseCurve.of(prior.gain(), goal.value(), controller.range().step())
+                .withGain(prior.gain(), key, metric);
     }
 
     /** Returns the sign of the metric's change when the key rises. If the policy does not state it, a higher value is tried first. */

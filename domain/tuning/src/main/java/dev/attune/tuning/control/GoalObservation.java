@@ -6,7 +6,6 @@ package dev.attune.tuning.control;
  * @param changedMillis the earliest time at which the key can have got a value that is seen for the first time
  * @param current the value of the key
  * @param declared the value that people released
- * @param lastGood the last value that is known to be good
  * @param metricBefore the metric two ticks ago
  * @param throughput completed work per second and instance
  * @param workSeconds how long one piece of work takes, without its wait for the pool
@@ -20,7 +19,6 @@ public record GoalObservation(
         long changedMillis,
         double current,
         double declared,
-        double lastGood,
         double metric,
         double metricBefore,
         double throughput,
@@ -35,7 +33,6 @@ public record GoalObservation(
                 changedMillis,
                 current,
                 declared,
-                lastGood,
                 metric,
                 metricBefore,
                 average,

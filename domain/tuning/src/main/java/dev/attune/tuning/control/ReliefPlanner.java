@@ -177,7 +177,7 @@ final class ReliefPlanner {
         if (model.measuresWork() && state.workElasticity <= 0)
             return state.work.isNoisy() || isBeyond(relief.metValue, current) ? FACTOR_MEDIUM : FACTOR_MIN;
         ResponseCurve curve = model.curve(current, seen.metric());
-        double change = curve.metricChange(seen.metric(), controller.aim()) / curve.elasticity() / goal.share();
+        double change = curve.metricChange(seen.metric(), controller.aim()) / curve.elasticity();
         return Math.max(FACTOR_MIN, Math.min(FACTOR_MAX, StrictMath.exp(Math.abs(change))));
     }
 

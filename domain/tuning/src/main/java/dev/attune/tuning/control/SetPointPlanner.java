@@ -72,16 +72,14 @@ final class SetPointPlanner {
         if (inDanger) state.fail(current, seen.throughput(), seen.nowMillis());
         double from = direction > 0 ? Math.max(current, input) : input;
         double share = inDanger ? 1 : missed ? DAMPING : DAMPING_TOWARDS_LIMIT;
-        double wanted = model.curve(from, metric).solve(from, metric, aim, share / goal.share());
+        double wanted = model.curve(from, metric).solve(from, metric, aim, share);
         if (goal.isHard()) {
             // The load can distort what was learned, so a hard limit takes the safer of both estimates.
-            double first = model.firstCurve(from, metric).solve(from, metric, aim, share / goal.share());
+            double first = model.firstCurve(from, metric).solve(from, metric, aim, share);
             if ((first - wanted) * model.relief() > 0) wanted = first;
         }
         if (!model.knowsDirection() && state.futileMoves == 0) wanted = move(direction, FIRST_FACTOR);
-        if (goal.kind() == Goal.Kind.SUPERHARD
-                && goal.beyond(metric, goal.value())
-                && (seen.lastGood() - wanted) * direction > 0) wanted = seen.lastGood();
+
         if (!missed) wanted = keepAwayFromFailure(wanted, direction);
         int safe = goal.direction() == Goal.Direction.TRACK ? 0 : model.relief();
         double to = model.stopAtHome(bound(range.round(range.clamp(wanted), safe)));

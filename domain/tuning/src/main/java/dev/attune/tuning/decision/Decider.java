@@ -121,7 +121,6 @@ public record Decider(
                 changed >= tick.nowMillis() - tick.elapsedMillis() ? changed : tick.nowMillis(),
                 tick.current().number(),
                 tick.declared(),
-                tick.lastGood().number(),
                 tick.value("metric"),
                 tick.value(Tick.BEFORE),
                 tick.value(Tick.THROUGHPUT),
@@ -195,7 +194,7 @@ public record Decider(
         GuardOutcome checked =
                 guards.check(proposal, kind, tick.current(), tick.facts(), now.guards(), passed, tick.nowMillis());
         if (checked.refusal() != null) return refused(tick, before, now, proposal, checked);
-        Mode mode = now.tripped().isEmpty() || tick.mode().compareTo(Mode.RECOMMEND) < 0 ? tick.mode() : Mode.RECOMMEND;
+        Mode mode = now.tripped().isEmpty() ? tick.mode() : Mode.RECOMMEND;
         Outcome outcome = Outcome.of(mode);
         boolean applied = outcome == Outcome.APPLY;
         // A change that is not applied costs no budget, and the next tick evaluates it again.

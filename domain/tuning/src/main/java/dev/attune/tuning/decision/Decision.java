@@ -54,7 +54,7 @@ public record Decision(
         guards.to().write(out);
         out.text(guards.clamped()).varint(guards.passed().size());
         for (String guard : guards.passed()) out.text(guard);
-        out.varint(outcome.ordinal());
+        outcome.write(out);
         after.writeWithoutGoal(out);
         return out.toBytes();
     }

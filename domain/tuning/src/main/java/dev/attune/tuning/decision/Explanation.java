@@ -49,10 +49,6 @@ public final class Explanation {
                 text.append(" proposes to change ").append(move(decision, what)).append(because(decision));
             case RECOMMENDED ->
                 text.append(" would change ").append(move(decision, what)).append(because(decision));
-            case SHADOWED ->
-                text.append(" would change, in shadow mode, ")
-                        .append(move(decision, what))
-                        .append(because(decision));
             case NOTHING, OFF -> text.append(left(tick, what)).append(because(decision));
             case REFUSED -> text.append(left(tick, what)).append(refusal(decision));
         }

@@ -29,6 +29,8 @@ public record RecordedDecision(
         GuardOutcome guards,
         Outcome outcome,
         Memory after) {
+    private static final int CLIMB_FORMAT = 2;
+
     /**
      * Reads what {@link Decision#toBytes} wrote.
      *
@@ -52,7 +54,7 @@ public record RecordedDecision(
         String clamped = in.text();
         List<String> passed = new ArrayList<>();
         for (int i = in.count(1); i > 0; i--) passed.add(in.text());
-        Outcome outcome = in.enumValue(Outcome.values());
+        Outcome outcome = Outcome.read(in);
         Memory after = Memory.readWithoutGoal(in);
         if (in.remaining() > 0) {
             before = before.withGoal(in.bytes());
@@ -61,6 +63,11 @@ public record RecordedDecision(
         in.expectEnd();
         GuardOutcome guards = new GuardOutcome(refusal, detail, to, clamped, passed, after.guards());
         return new RecordedDecision(policy, version, key, tick, before, proposal, guards, outcome, after);
+    }
+
+    /** Returns whether a stored record is that of hill climbing, which {@link #read} refuses. Its summary is stored beside it. */
+    public static boolean isOfHillClimbing(Bytes record) {
+        return new Decoder(record).byteValue() == CLIMB_FORMAT;
     }
 
     private static Proposal proposal(Decoder in) {
@@ -73,7 +80,7 @@ public record RecordedDecision(
         return new Proposal(to, change, urgent, reason, evidence);
     }
 
-    static RefusalReason refusal(String name) {
+    private static RefusalReason refusal(String name) {
         try {
             return RefusalReason.valueOf(name);
         } catch (IllegalArgumentException e) {

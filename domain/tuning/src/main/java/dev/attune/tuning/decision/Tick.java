@@ -97,7 +97,8 @@ public record Tick(
     }
 
     void write(Encoder out) {
-        out.varint(nowMillis).varint(elapsedMillis).varint(mode.ordinal());
+        out.varint(nowMillis).varint(elapsedMillis);
+        mode.write(out);
         current.write(out);
         lastGood.write(out);
         out.fixed64(Double.doubleToRawLongBits(acknowledged)).varint(signals.size());
@@ -119,7 +120,7 @@ public record Tick(
     static Tick read(Decoder in) {
         long now = in.varint();
         long elapsed = in.varint();
-        Mode mode = in.enumValue(Mode.values());
+        Mode mode = Mode.read(in);
         Setting current = Setting.read(in);
         Setting lastGood = Setting.read(in);
         double acknowledged = Double.longBitsToDouble(in.fixed64());

@@ -2,8 +2,8 @@ package dev.attune.tuning.policy;
 
 import dev.attune.tuning.control.ValueRange;
 import dev.attune.tuning.guard.Limits;
-import dev.attune.tuning.policy.Action.Combine;
 import dev.attune.tuning.policy.Action.Strategy;
+import dev.attune.tuning.policy.RemovedFields.Field;
 import java.util.ArrayList;
 import java.util.List;
 import org.yaml.snakeyaml.nodes.Node;
@@ -16,15 +16,12 @@ final class ActionReader {
     private ActionReader() {}
 
     /** @param unguardedSwitch whether the policy only sets a string or a boolean, and has no guards that stages could check */
-    static Action read(Fields spec, int keys, TuningPolicy.Rhythm rhythm, boolean unguardedSwitch) {
-        List<ValueRange> ranges = ranges(spec, keys, rhythm);
+    static Action read(
+            Fields spec, int keys, TuningPolicy.Rhythm rhythm, boolean unguardedSwitch, RemovedFields removed) {
+        List<ValueRange> ranges = ranges(spec, keys, rhythm, removed);
         boolean enveloped = Double.isFinite(rhythm.limits().low())
                 && Double.isFinite(rhythm.limits().high());
-        // The default of version 7b562636. A later compatibility level makes every default immediate.
-        Strategy usual =
-                unguardedSwitch || (enveloped && !ranges.isEmpty()) ? Strategy.IMMEDIATE : Strategy.PROGRESSIVE;
-        Strategy strategy = spec.word("strategy", Strategy.values(), usual);
-        Combine combine = spec.word("combine", Combine.values(), Combine.PRIORITY);
+        Strategy strategy = spec.word("strategy", Strategy.values(), Strategy.IMMEDIATE);
         double priority = spec.number("priority", 0);
         if (priority != StrictMath.rint(priority))
             throw Fields.error(spec.need("priority"), "priority: " + priority + " (expected: a whole number)");
@@ -32,7 +29,11 @@ final class ActionReader {
         long verify = spec.duration(
                 "verify",
                 Math.max(rhythm.steps().scale(VERIFY_MILLIS_MIN), TICKS_OF_VERIFICATION * rhythm.tickMillis()));
-        long holdout = spec.duration("holdout", 0);
+        if (removed.accept(spec, Field.HOLDOUT) && spec.duration("holdout", 0) > 0) removed.pause(Field.HOLDOUT);
+        // Such a policy lost its key to any policy without the field, which must go on.
+        boolean combines =
+                removed.accept(spec, Field.COMBINE) && spec.text("combine").equals("safest");
+        if (combines) removed.pause(Field.COMBINE);
         double total = spec.number("total", Double.POSITIVE_INFINITY);
         return Fields.checked(
                 spec.node(),
@@ -40,20 +41,18 @@ final class ActionReader {
                         file,
                         ranges,
                         strategy,
-                        combine,
-                        (int) priority,
+                        combines ? Action.PRIORITY_MIN : (int) priority,
                         verify,
-                        holdout,
-                        unguardedSwitch && !spec.has("strategy"),
-                        strategy == Strategy.PROGRESSIVE && !spec.has("strategy"),
+                        !spec.has("strategy") && (unguardedSwitch || !enveloped),
                         total));
     }
 
     /** Returns the configured ranges, or else the envelope with a step of 1; empty for non-numeric keys. */
-    private static List<ValueRange> ranges(Fields spec, int keys, TuningPolicy.Rhythm rhythm) {
+    private static List<ValueRange> ranges(Fields spec, int keys, TuningPolicy.Rhythm rhythm, RemovedFields removed) {
         List<ValueRange> ranges = new ArrayList<>();
         if (spec.has("range")) ranges.add(range(spec.need("range"), rhythm.limits()));
-        for (Node each : spec.list("ranges")) ranges.add(range(each, rhythm.limits()));
+        if (removed.accept(spec, Field.RANGES))
+            for (Node each : spec.list("ranges")) ranges.add(range(each, rhythm.limits()));
         double low = rhythm.limits().low();
         double high = rhythm.limits().high();
         if (ranges.isEmpty() && Double.isFinite(low) && Double.isFinite(high))

@@ -99,7 +99,6 @@ final class Fields {
     boolean flag(String name) {
         if (!has(name)) return false;
         String text = text(name);
-        // Earlier versions cannot read a stored policy with another spelling.
         if (!text.equals("true") && !text.equals("false"))
             throw error(need(name), name + ": expected: true or false, in lower case");
         return text.equals("true");

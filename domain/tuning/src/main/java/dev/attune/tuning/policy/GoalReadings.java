@@ -88,6 +88,6 @@ record GoalReadings(TuningPolicy policy, Method.ByGoal method, SignalQuery query
         boolean lowers = policy.action().range().map(ValueRange::relief).orElseThrow() == ValueRange.Relief.DOWN
                 || method.helps() < 0
                 || method.gain() * goal.wantedChange(goal.value()) < 0;
-        return goal.kind() == Goal.Kind.SUPERHARD || (goal.kind() == Goal.Kind.HARD && lowers);
+        return goal.kind() == Goal.Kind.HARD && lowers;
     }
 }

@@ -8,10 +8,18 @@ import org.jspecify.annotations.Nullable;
 
 /** How a policy computes its values. */
 public sealed interface Method {
+    /** Returns whether this is a threshold that sets only strings or booleans. */
+    default boolean setsOnlyWords() {
+        return this instanceof ByThreshold threshold
+                && threshold.controller().steps().stream()
+                        .allMatch(step ->
+                                Double.isNaN(step.factor()) && !step.set().isNumber());
+    }
+
     /**
      * Moves the key so that a metric meets a goal.
      *
-     * @param gain the response of the metric to the key; NaN to take it from the profile, or to learn it
+     * @param gain the response of the metric to the key; NaN to learn it
      * @param proxy the quantity that the key limits and that the metric follows; null if the metric follows the key
      *     itself
      * @param throughput completed work per second; null unless the key is the size of a pool
@@ -45,12 +53,6 @@ public sealed interface Method {
             List<String> warnings)
             implements Method {}
 
-    /**
-     * Maximizes a reward by hill climbing.
-     *
-     * @param cohort the share of instances in the trial group, 0..0.5
-     * @param regretPerDay the share of a day's reward that trials may cost
-     * @param windows for how many windows of the reward a trial is measured
-     */
-    record ByClimb(Expression maximize, double cohort, double regretPerDay, int windows) implements Method {}
+    /** Hill climbing, which only a stored policy can have. It does not run. */
+    record ByClimb(Expression maximize) implements Method {}
 }

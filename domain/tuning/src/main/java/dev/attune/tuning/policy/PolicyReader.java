@@ -12,6 +12,7 @@ import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.control.ThresholdController;
 import dev.attune.tuning.decision.Mode;
 import dev.attune.tuning.policy.Policy.Metadata;
+import dev.attune.tuning.policy.RemovedFields.Field;
 import dev.attune.tuning.policy.RolloutPolicy.Stage;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,8 +44,8 @@ public final class PolicyReader {
 
     private final Language language;
     private final Steps steps;
-    private final boolean criticalByDefault;
     private long patternCost;
+    private boolean stored;
 
     /** Creates a reader for nodes with the default metric step. */
     public PolicyReader(Language language) {
@@ -52,12 +53,7 @@ public final class PolicyReader {
     }
 
     public PolicyReader(Language language, Steps steps) {
-        this(language, steps, true);
-    }
 
-    /** @param criticalByDefault false for the first version's default of guards with {@code expr} or {@code counts} */
-    public PolicyReader(Language language, Steps steps, boolean criticalByDefault) {
-        this.criticalByDefault = criticalByDefault;
         this.steps = steps;
         this.language = language;
     }
@@ -69,12 +65,14 @@ public final class PolicyReader {
      */
     public List<Policy> read(String text) {
         patternCost = 0;
+        stored = false;
         return readPolicies(text);
     }
 
-    /** Reads released policies without the total limit for patterns, so that those of earlier versions stay active. */
+    /** Reads released policies, which may have {@link RemovedFields}, and exceed the total limit for patterns. */
     public List<Policy> readStored(String text) {
         patternCost = Long.MIN_VALUE;
+        stored = true;
         return readPolicies(text);
     }
 
@@ -92,6 +90,8 @@ public final class PolicyReader {
      */
     public List<GuardSpec> guards(String text) {
         patternCost = 0;
+        // Stored rollouts and changes can have a whole policy as their guards.
+        stored = true;
         List<GuardSpec> guards = new ArrayList<>();
         for (Node document : documents(text)) {
             Fields fields = new Fields(document);
@@ -170,10 +170,12 @@ public final class PolicyReader {
     }
 
     private TuningPolicy tuning(Metadata metadata, Fields spec, boolean preset) {
+        RemovedFields removed = new RemovedFields(stored);
         // A policy acts automatically only if its author opts in.
-        Mode mode = spec.word("mode", Mode.values(), Mode.RECOMMEND);
-        List<String> keys = spec.has("key") ? List.of(spec.text("key")) : spec.texts("keys");
-        Method method = method(spec, preset);
+        Mode mode =
+                removed.accept(spec, Field.SHADOW) ? Mode.RECOMMEND : spec.word("mode", Mode.values(), Mode.RECOMMEND);
+        Method method = method(spec, preset, removed);
+        List<String> keys = removed.accept(spec, Field.KEYS) ? spec.texts("keys") : List.of(spec.text("key"));
         @Nullable Expression binding = optional(spec, "binding", Result.CONDITION);
         List<GuardSpec> guards = readGuards(spec);
         TuningPolicy.Rhythm rhythm = RhythmReader.read(spec, method, steps);
@@ -189,46 +191,37 @@ public final class PolicyReader {
                             freeze.text("why", "frozen"))));
             freeze.end();
         }
-        Action action = ActionReader.read(spec, keys.size(), rhythm, guards.isEmpty() && setsOnlyWords(method));
+        Action action =
+                ActionReader.read(spec, keys.size(), rhythm, guards.isEmpty() && method.setsOnlyWords(), removed);
         if (method instanceof Method.ByGoal && action.ranges().isEmpty())
             throw Fields.error(spec.node(), "range: none (expected: a range or an envelope for the goal's key)");
         return Fields.checked(
                 spec.node(),
-                () -> new TuningPolicy(metadata, mode, keys, method, action, binding, guards, rhythm, freezes));
+                () -> new TuningPolicy(
+                        metadata,
+                        mode,
+                        keys,
+                        method,
+                        action,
+                        binding,
+                        guards,
+                        rhythm,
+                        freezes,
+                        removed.describeUnsupported()));
     }
 
-    private static boolean setsOnlyWords(Method method) {
-        return method instanceof Method.ByThreshold threshold
-                && threshold.controller().steps().stream()
-                        .allMatch(step ->
-                                Double.isNaN(step.factor()) && !step.set().isNumber());
+    private Method method(Fields spec, boolean preset, RemovedFields removed) {
+        if (removed.accept(spec, Field.MAXIMIZE)) {
+            removed.pause(Field.MAXIMIZE);
+            for (String each : List.of("method", "cohort", "maxRegretPerDay", "windows")) spec.find(each);
+            return new Method.ByClimb(readExpression(spec, "maximize", Result.NUMBER));
+        }
+        if (spec.has("goal") == spec.has("steps"))
+            throw Fields.error(spec.node(), "expected: exactly one of goal, steps");
+        return spec.has("goal") ? goal(spec.map("goal"), preset, removed) : threshold(spec, removed);
     }
 
-    private Method method(Fields spec, boolean preset) {
-        int methods = (spec.has("goal") ? 1 : 0) + (spec.has("steps") ? 1 : 0) + (spec.has("maximize") ? 1 : 0);
-        if (methods != 1) throw Fields.error(spec.node(), "expected: exactly one of goal, steps, maximize");
-        if (spec.has("goal")) return goal(spec.map("goal"), preset);
-        if (spec.has("steps")) return threshold(spec);
-        String name = spec.text("method", "hillclimb");
-        if (!name.equals("hillclimb"))
-            throw Fields.error(spec.need("method"), "method: " + name + " (expected: hillclimb)");
-        double cohort = spec.number("cohort", 0.2);
-        double regret = spec.number("maxRegretPerDay", 0.02);
-        if (!(cohort > 0 && cohort <= 0.5))
-            throw Fields.error(spec.node(), "cohort: " + cohort + " (expected: 0..50%)");
-        if (!(regret > 0)) throw Fields.error(spec.node(), "maxRegretPerDay: " + regret + " (expected: > 0)");
-        int windows = spec.count("windows", 4);
-        if (windows < 1 || windows > 60)
-            throw Fields.error(spec.need("windows"), "windows: " + windows + " (expected: 1..60)");
-        return new Method.ByClimb(
-                ExternalGuardReader.requirePerInstance(
-                        readExpression(spec, "maximize", Result.NUMBER), spec.need("maximize")),
-                cohort,
-                regret,
-                windows);
-    }
-
-    private Method goal(Fields goal, boolean preset) {
+    private Method goal(Fields goal, boolean preset, RemovedFields removed) {
         Goal.Direction direction = goal.has("below")
                 ? Goal.Direction.BELOW
                 : goal.has("above") ? Goal.Direction.ABOVE : Goal.Direction.TRACK;
@@ -236,16 +229,18 @@ public final class PolicyReader {
             throw Fields.error(goal.node(), "expected: one of below, above, track");
         String side = direction.name().toLowerCase(java.util.Locale.ROOT);
         double value = Fields.number(goal.need(side), side);
-        Goal.Kind kind = goal.word("kind", Goal.Kind.values(), Goal.Kind.SOFT);
-        boolean log = goal.text("model", "linear").equals("log");
-        double gain = goal.text("gain", "auto").equals("auto") ? Double.NaN : goal.number("gain", 0);
+        Goal.Kind kind = removed.accept(goal, Field.SUPERHARD)
+                ? Goal.Kind.HARD
+                : goal.word("kind", Goal.Kind.values(), Goal.Kind.SOFT);
+        double gain = removed.accept(goal, Field.AUTO_GAIN) ? Double.NaN : goal.number("gain", Double.NaN);
+        if (removed.accept(goal, Field.MODEL) && goal.text("model").equals("log") && !Double.isNaN(gain))
+            removed.pause(Field.MODEL);
+        if (removed.accept(goal, Field.SHARE) && goal.count("share", 1) != 1) removed.pause(Field.SHARE);
         double deadBand = goal.number("deadBand", Goal.deadBand(kind));
-        int share = goal.count("share", 1);
         Expression metric = readExpression(goal, "metric", Result.NUMBER);
-        // The former name of the field.
-        @Nullable Expression proxy = optional(goal, goal.has("deputy") ? "deputy" : "proxy", Result.NUMBER);
+        @Nullable Expression proxy = optional(goal, removed.accept(goal, Field.DEPUTY) ? "deputy" : "proxy", Result.NUMBER);
         @Nullable Expression throughput = optional(goal, "throughput", Result.NUMBER);
-        Goal checked = Fields.checked(goal.node(), () -> new Goal(value, kind, direction, log, deadBand, share));
+        Goal checked = Fields.checked(goal.node(), () -> new Goal(value, kind, direction, deadBand));
         int helps = readHelps(goal, checked, gain);
         boolean reclaims = goal.flag("reclaim");
         goal.end();
@@ -268,7 +263,7 @@ public final class PolicyReader {
         return helps;
     }
 
-    private Method threshold(Fields spec) {
+    private Method threshold(Fields spec, RemovedFields removed) {
         Fields steps = spec.map("steps");
         Expression when = readExpression(steps, "when", Result.CONDITION);
         @Nullable Expression size = optional(steps, "size", Result.NUMBER);
@@ -288,7 +283,7 @@ public final class PolicyReader {
                     Setting.of(to.equals("previous") ? "" : to),
                     home.number("by", 0),
                     home.duration("every", this.steps.scale(300_000)));
-            if (home.has("when")) clear = readExpression(home, "when", Result.CONDITION);
+            if (removed.accept(home, Field.RETURN_WHEN)) clear = readExpression(home, "when", Result.CONDITION);
             home.end();
         }
         ThresholdController.Return way = back;
@@ -349,8 +344,7 @@ public final class PolicyReader {
         Guard.Worse worse = fields.word("worse", Guard.Worse.values(), Guard.Worse.UP);
         Guard.Scale scale = fields.word("scale", Guard.Scale.values(), Guard.Scale.RATIO);
         double margin = fields.number("margin", fields.has("counts") ? 0.5 : 0.05);
-        boolean usual = criticalByDefault || !(fields.has("expr") || fields.has("counts"));
-        boolean critical = (fields.has("critical") ? fields.flag("critical") : usual) || fields.has("newErrorTemplate");
+        boolean critical = !fields.has("critical") || fields.flag("critical") || fields.has("newErrorTemplate");
         double limit = fields.number("limit", Double.NaN);
         Guard guard = Fields.checked(fields.node(), () -> new Guard(name, scale, worse, margin, critical, limit));
         GuardSpec spec;

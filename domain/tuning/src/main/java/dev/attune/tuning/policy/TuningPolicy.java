@@ -10,12 +10,11 @@ import dev.attune.signals.series.Steps;
 import dev.attune.tuning.control.Controller;
 import dev.attune.tuning.control.Goal;
 import dev.attune.tuning.control.GoalController;
-import dev.attune.tuning.control.HillClimb;
 import dev.attune.tuning.control.KeyDirection;
 import dev.attune.tuning.control.Model;
 import dev.attune.tuning.control.Setting;
+import dev.attune.tuning.control.ThresholdController;
 import dev.attune.tuning.control.ValueRange;
-import dev.attune.tuning.decision.Climber;
 import dev.attune.tuning.decision.Decider;
 import dev.attune.tuning.decision.Mode;
 import dev.attune.tuning.decision.OnMissing;
@@ -30,10 +29,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A policy that changes keys automatically.
  *
- * @param keys the tuned keys: one, or up to three for hill climbing
+ * @param keys the tuned keys: one, or up to three in a stored policy with hill climbing
  * @param action the keys' file, and how a change is rolled out
  * @param binding the condition that the key is a bottleneck; null if the policy has none
  * @param rhythm the timing, the limits and the data requirements
+ * @param unsupported why a stored policy with a removed field cannot run; empty if it can
  */
 public record TuningPolicy(
         Metadata metadata,
@@ -44,7 +44,8 @@ public record TuningPolicy(
         @Nullable Expression binding,
         List<GuardSpec> guards,
         Rhythm rhythm,
-        List<FreezeWindow> freezes)
+        List<FreezeWindow> freezes,
+        String unsupported)
         implements Policy {
 
     private static final List<Selector> LOG_SELECTORS =
@@ -68,22 +69,6 @@ public record TuningPolicy(
         int most = method instanceof Method.ByClimb ? 3 : 1;
         if (keys.isEmpty() || keys.size() > most)
             throw new IllegalArgumentException("keys: " + keys.size() + " (expected: 1.." + most + ")");
-        if (method instanceof Method.ByClimb) requireClimbable(action);
-        if (action.holdoutMillis() > 0 && guards.isEmpty())
-            throw new IllegalArgumentException("holdout: without guards (expected: at least one to compare by)");
-    }
-
-    private static void requireClimbable(Action action) {
-        if (Double.isFinite(action.total()))
-            throw new IllegalArgumentException("total: of a climb (expected: none; limit the range instead)");
-        if (action.ranges().isEmpty())
-            throw new IllegalArgumentException(
-                    "range: none (expected: a range or an envelope for each key of a climb)");
-        if (action.holdoutMillis() > 0)
-            throw new IllegalArgumentException("holdout: of a climb (expected: none, as trials compare)");
-        if (action.strategy() == Action.Strategy.ATOMIC)
-            throw new IllegalArgumentException(
-                    "strategy: atomic (expected: immediate or progressive, as a trial is on some instances only)");
     }
 
     /**
@@ -117,7 +102,6 @@ public record TuningPolicy(
             signals.put("metric", goal.metric());
             if (goal.proxy() != null) signals.put(GoalController.PROXY, goal.proxy());
         }
-        if (method instanceof Method.ByClimb climb) signals.put("reward", climb.maximize());
         if (method instanceof Method.ByThreshold threshold) {
             signals.put("when", threshold.when());
             if (threshold.size() != null) signals.put("size", threshold.size());
@@ -163,11 +147,6 @@ public record TuningPolicy(
         return off ? Optional.of(value) : Optional.empty();
     }
 
-    /** Returns whether this is a goal that the first version would have run only after profiling. */
-    public boolean isGoalWithoutGain() {
-        return method instanceof Method.ByGoal goal && Double.isNaN(goal.gain()) && !goal.preset();
-    }
-
     /** Returns the reason of the active freeze window; empty if there is none. */
     public String frozen(long nowMillis) {
         for (FreezeWindow each : freezes) if (each.holds(nowMillis)) return each.why();
@@ -175,28 +154,24 @@ public record TuningPolicy(
     }
 
     /**
-     * Returns the decision function of a goal or threshold policy. For hill climbing, use {@link #climber}.
+     * Returns the decision function of the policy.
      *
      * @param version the version of the policy's text
-     * @param profiled the first estimate of a goal's model; null without a profile
-     * @throws IllegalArgumentException if the policy uses hill climbing, or is a goal without a range
+     * @throws IllegalArgumentException if the policy cannot run, or is a goal without a range
      */
-    public Decider decider(String version, @Nullable Model profiled) {
+    public Decider decider(String version) {
+        if (!unsupported.isEmpty()) throw new IllegalArgumentException(unsupported);
         @Nullable ValueRange range = action.range().orElse(null);
         Controller controller;
         Limits limits = rhythm.limits();
         if (method instanceof Method.ByGoal goal) {
             if (range == null) throw new IllegalArgumentException("range: none (expected: a range or an envelope)");
-            Model prior = model(goal, profiled);
-            controller = new GoalController(
-                    goal.goal(), prior, narrow(range), timing(goal, profiled), direction(goal, prior));
+            Model prior = Double.isNaN(goal.gain()) ? null : new Model(goal.gain());
+            controller = new GoalController(goal.goal(), prior, narrow(range), timing(goal), direction(goal, prior));
             if (prior == null) limits = rhythm.limitsWithoutGain();
-        } else if (method instanceof Method.ByThreshold threshold) {
-            controller = range == null
-                    ? threshold.controller()
-                    : threshold.controller().within(narrow(range));
         } else {
-            throw new IllegalArgumentException("method: a climb (expected: a goal or steps)");
+            ThresholdController threshold = ((Method.ByThreshold) method).controller();
+            controller = range == null ? threshold : threshold.within(narrow(range));
         }
         return new Decider(
                 metadata.name(),
@@ -228,15 +203,14 @@ public record TuningPolicy(
                         .isEmpty();
     }
 
-    private GoalController.Timing timing(Method.ByGoal goal, @Nullable Model profiled) {
+    private GoalController.Timing timing(Method.ByGoal goal) {
         Steps steps = rhythm.steps();
         long window = goal.metric().longestWindowMillis();
         if (goal.throughput() != null)
             window = Math.max(window, goal.throughput().longestWindowMillis());
-        long delay = profiled == null ? 0 : (profiled.delayTicks() + 1) * rhythm.tickMillis();
         return new GoalController.Timing(
                 window,
-                Math.max(delay, steps.times(steps.count(window) + LAG_STEPS)),
+                steps.times(steps.count(window) + LAG_STEPS),
                 rhythm.limitsWithoutGain().stabilizeMillis(),
                 steps.scale(PROBE_MILLIS));
     }
@@ -246,12 +220,6 @@ public record TuningPolicy(
         if (!Double.isFinite(action.total()) || instances == 0) return Double.POSITIVE_INFINITY;
         ValueRange range = narrow(action.range().orElseThrow());
         return range.clamp(range.round(action.total() / instances, -1));
-    }
-
-    /** Returns the hill climbing search over the keys, limited to the envelope. */
-    public HillClimb climb() {
-        List<ValueRange> ranges = action.ranges().stream().map(this::narrow).toList();
-        return new HillClimb(ranges, HillClimb.MIN_GAIN, byClimb().regretPerDay());
     }
 
     /** Returns the part of a range that is within the envelope. */
@@ -294,40 +262,5 @@ public record TuningPolicy(
         if (method instanceof Method.ByGoal goal && goal.throughput() != null) all.add(goal.throughput());
         if (binding != null) all.add(binding);
         return all;
-    }
-
-    /** Returns the decision function of a hill climbing policy. */
-    public Climber climber(String version) {
-        return new Climber(
-                metadata.name(),
-                version,
-                keys,
-                climb(),
-                new GuardChain(null, rhythm.limits()),
-                settleMillis() + byClimb().windows() * pointMillis());
-    }
-
-    /** Returns the hill climbing settings. Throws if the policy uses another method. */
-    public Method.ByClimb byClimb() {
-        if (method instanceof Method.ByClimb climb) return climb;
-        throw new IllegalArgumentException("method: no climb (expected: maximize)");
-    }
-
-    /** Returns how long a trial settles before it is measured. */
-    public long settleMillis() {
-        return rhythm.tickMillis();
-    }
-
-    /** Returns the interval between two measurements of the reward: its longest window, rounded up to whole steps. */
-    public long pointMillis() {
-        return rhythm.steps().count(byClimb().maximize().longestWindowMillis())
-                * rhythm.steps().millis();
-    }
-
-    private static @Nullable Model model(Method.ByGoal goal, @Nullable Model profiled) {
-        if (Double.isNaN(goal.gain())) return profiled;
-        return profiled == null
-                ? new Model(goal.gain(), Model.ERROR_MIN, 0.02, 1)
-                : new Model(goal.gain(), profiled.error(), profiled.noise(), profiled.delayTicks());
     }
 }

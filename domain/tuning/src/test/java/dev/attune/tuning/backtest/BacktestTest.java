@@ -11,9 +11,7 @@ import dev.attune.signals.series.SeriesId;
 import dev.attune.signals.series.SignalLimits;
 import dev.attune.signals.series.SignalQuery;
 import dev.attune.signals.series.SignalStore;
-import dev.attune.tuning.control.Model;
 import dev.attune.tuning.control.Setting;
-import dev.attune.tuning.policy.Method;
 import dev.attune.tuning.policy.PolicyReader;
 import dev.attune.tuning.policy.TuningPolicy;
 import java.util.List;
@@ -29,8 +27,8 @@ class BacktestTest {
                     metadata: {name: level, app: orders}
                     spec:
                       key: log.level
-                      steps: {when: 'avg(errors, 30s) > 50', for: 30s, set: WARN}
-                      return: {when: 'avg(errors, 30s) < 5', for: 1m, to: previous}
+                      steps: {clear: 'avg(errors, 30s) < 5', when: 'avg(errors, 30s) > 50', for: 30s, set: WARN}
+                      return: {for: 1m, to: previous}
                       limits: {tick: 10s, cooldown: 30s}
                     """)
             .get(0);
@@ -57,7 +55,7 @@ class BacktestTest {
     private Backtest.Report run(int to) {
         return Backtest.run(
                 POLICY,
-                POLICY.decider("v1", null),
+                POLICY.decider("v1"),
                 query(to),
                 value -> Facts.NONE,
                 Setting.of("INFO"),
@@ -91,43 +89,5 @@ class BacktestTest {
     @Test
     void whatWasNotMeasured_isCountedAsMissing() {
         assertThat(run(20).codes()).containsEntry("NO_DATA", 20);
-    }
-
-    @Test
-    void aProfileSamples_takesOnlyWindowsThatLieInsideAValue() {
-        measured(0, 30, 10);
-        measured(30, 60, 20);
-        Method.ByThreshold method = (Method.ByThreshold) POLICY.method();
-        assertThat(method.when().selectors()).hasSize(1);
-        var metric = new Language().compile("avg(errors, 30s)", Language.Result.NUMBER);
-        List<ProfileSamples.Held> held = List.of(
-                new ProfileSamples.Held(1, START, START + 30 * STEP),
-                new ProfileSamples.Held(2, START + 30 * STEP, START + 60 * STEP),
-                new ProfileSamples.Held(3, START + 60 * STEP, START + 61 * STEP));
-
-        List<Model.Sample> samples = ProfileSamples.samples(metric, query(61), Facts.NONE, held, 30_000);
-
-        assertThat(samples).extracting(Model.Sample::key).containsExactly(1.0, 2.0);
-        assertThat(samples.get(0).metric()).containsOnly(10);
-        assertThat(samples.get(1).metric()).containsOnly(20);
-    }
-
-    @Test
-    void valuesThatSomeInstancesHad_areMeasuredOnThemAlone() {
-        for (int i = 0; i < 30; i++)
-            for (String each : List.of("a", "b"))
-                store.offer(
-                        "orders",
-                        new Sample.Gauge(SeriesId.of("errors", each), START + i * STEP, each.equals("a") ? 10 : 99),
-                        START + i * STEP);
-        var metric = new Language().compile("avg(errors, 30s)", Language.Result.NUMBER);
-        List<ProfileSamples.Held> held = List.of(
-                new ProfileSamples.Held(1, START, START + 30 * STEP, List.of("a")),
-                new ProfileSamples.Held(2, START, START + 30 * STEP, List.of("a", "gone")));
-
-        List<Model.Sample> samples = ProfileSamples.samples(metric, query(30), Facts.NONE, held, 30_000);
-
-        assertThat(samples).extracting(Model.Sample::key).containsExactly(1.0);
-        assertThat(samples.get(0).metric()).hasSizeGreaterThan(5).containsOnly(10);
     }
 }

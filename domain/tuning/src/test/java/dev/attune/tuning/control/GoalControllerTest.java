@@ -1,7 +1,6 @@
 package dev.attune.tuning.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.attune.model.Bytes;
@@ -52,14 +51,6 @@ class GoalControllerTest {
         assertThat(step(Goal.Kind.HARD, 2, 300, 400, 10).to().number()).isEqualTo(316);
     }
 
-    @Test
-    void aSuperhardGoalThatIsBroken_takesTheLastGoodValueAtOnce() {
-        assertThat(step(Goal.Kind.SUPERHARD, 2, 300, 510, Double.NaN).to().number())
-                .isEqualTo(40);
-        assertThat(step(Goal.Kind.SUPERHARD, 2, 300, 490, Double.NaN).to().number())
-                .isGreaterThan(200);
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
     void theStateOfTheReleasedSearch_isRead_andItsLayoutIsStillWritten(int points) {
@@ -107,35 +98,14 @@ class GoalControllerTest {
         assertThat(model.elasticity()).isEqualTo(1, within(0.01));
     }
 
-    @Test
-    void aModel_isFittedFromAProfile_andRefusedWhenTheMetricDoesNotFollow() {
-        List<Model.Sample> follows = List.of(
-                new Model.Sample(1, new double[] {12, 12}),
-                new Model.Sample(2, new double[] {14, 14}),
-                new Model.Sample(3, new double[] {16, 16}),
-                new Model.Sample(4, new double[] {18, 18}));
-        List<Model.Sample> humped = List.of(
-                new Model.Sample(1, new double[] {12, 12}),
-                new Model.Sample(2, new double[] {18, 18}),
-                new Model.Sample(3, new double[] {18, 18}),
-                new Model.Sample(4, new double[] {12, 12}));
-
-        Model.Profile profile = Model.fit(follows, false, 1);
-        assertThat(profile.model().gain()).isEqualTo(2, within(1e-9));
-        assertThat(profile.r2()).isEqualTo(1, within(1e-9));
-        assertThatThrownBy(() -> Model.fit(humped, false, 1)).hasMessageContaining("not controllable");
-        assertThatThrownBy(() -> Model.fit(follows.subList(0, 3), false, 1)).hasMessageContaining("expected: >= 4");
-    }
-
     private static Proposal step(Goal.Kind kind, double gain, double current, double metric, double proxy) {
-        Goal goal = new Goal(500, kind, Goal.Direction.BELOW, false, Goal.deadBand(kind), 1);
+        Goal goal = new Goal(500, kind, Goal.Direction.BELOW, Goal.deadBand(kind));
         GoalController.Timing timing = new GoalController.Timing(30_000, 50_000, 300_000, 7_200_000);
         GoalObservation seen = new GoalObservation(
                 1_000_000,
                 0,
                 current,
                 current,
-                40,
                 metric,
                 Double.NaN,
                 Double.NaN,
@@ -144,8 +114,7 @@ class GoalControllerTest {
                 Double.POSITIVE_INFINITY,
                 true,
                 false);
-        return new GoalController(
-                        goal, new Model(gain, 4, 0.02, 0), RANGE, timing, new KeyDirection(0, true, false, false))
+        return new GoalController(goal, new Model(gain), RANGE, timing, new KeyDirection(0, true, false, false))
                 .step(Bytes.EMPTY, seen)
                 .proposal();
     }

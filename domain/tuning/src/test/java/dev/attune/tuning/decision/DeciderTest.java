@@ -23,6 +23,7 @@ import dev.attune.tuning.guard.RefusalReason;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -59,7 +60,7 @@ class DeciderTest {
 
     @Test
     void lesserModes_showTheSameChangeAndSpendNothing() {
-        for (Mode mode : List.of(Mode.SHADOW, Mode.RECOMMEND, Mode.APPROVE)) {
+        for (Mode mode : List.of(Mode.RECOMMEND, Mode.APPROVE)) {
             Decision decision = GOAL.decide(tick(mode, 0.83), fresh);
 
             assertThat(decision.applies()).isFalse();
@@ -157,7 +158,7 @@ class DeciderTest {
         Setting current = Setting.of(256);
         for (int i = 0; i < 1_000; i++) {
             double metric = random.nextInt(20) == 0 ? Double.NaN : 0.6 + 0.3 * random.nextDouble();
-            Tick t = at(tick(Mode.values()[1 + random.nextInt(4)], metric), NOW + i * 30_000L);
+            Tick t = at(tick(Mode.values()[1 + random.nextInt(3)], metric), NOW + i * 30_000L);
             Tick tick = new Tick(
                     t.nowMillis(),
                     30_000,
@@ -231,14 +232,14 @@ class DeciderTest {
     }
 
     private static Decider goal(OnMissing onMissing) {
-        Goal goal = new Goal(0.8, Goal.Kind.HARD, Goal.Direction.BELOW, false, 0.03, 1);
+        Goal goal = new Goal(0.8, Goal.Kind.HARD, Goal.Direction.BELOW, 0.03);
         return new Decider(
                 "orders-queue",
                 "v7",
                 "http.queue.maxSize",
                 new GoalController(
                         goal,
-                        new Model(0.00028, 4, 0.02, 1),
+                        new Model(0.00028),
                         RANGE,
                         new GoalController.Timing(30_000, 60_000, 300_000, 7_200_000),
                         new KeyDirection(0, true, false, false)),
@@ -285,5 +286,20 @@ class DeciderTest {
                 t.acknowledged(),
                 t.signals(),
                 GuardFacts.none(now));
+    }
+
+    @Test
+    void modesAndOutcomes_keepTheirStoredNumbers_andShadowIsReadAsRecommend() {
+        Decoder modes = new Decoder(new byte[] {0, 1, 2, 3, 4});
+        Decoder outcomes = new Decoder(new byte[] {0, 1, 2, 3, 4, 5, 6});
+        Encoder written = new Encoder(16);
+        for (Mode each : Mode.values()) each.write(written);
+        for (Outcome each : Outcome.values()) each.write(written);
+
+        assertThat(Stream.generate(() -> Mode.read(modes).name()).limit(5))
+                .containsExactly("OFF", "RECOMMEND", "RECOMMEND", "APPROVE", "AUTO");
+        assertThat(Stream.generate(() -> Outcome.read(outcomes).name()).limit(7))
+                .containsExactly("APPLY", "AWAIT_APPROVAL", "RECOMMENDED", "RECOMMENDED", "NOTHING", "REFUSED", "OFF");
+        assertThat(written.toArray()).containsExactly(0, 2, 3, 4, 0, 1, 2, 4, 5, 6);
     }
 }

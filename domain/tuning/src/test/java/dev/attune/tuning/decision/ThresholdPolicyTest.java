@@ -111,12 +111,16 @@ class ThresholdPolicyTest {
     }
 
     @Test
-    void aSwitch_isImmediate_unlessGuardsOrAStrategyAskForStages() {
+    void aSwitch_isImmediate_unlessAStrategyAsksForStages() {
         assertThat(policy("priority: 0", "set: false").action().strategy()).isEqualTo(Action.Strategy.IMMEDIATE);
         assertThat(policy("priority: 0", "set: false").action().yieldsToRolloutPolicy())
                 .isTrue();
-        for (String field : List.of("strategy: progressive", "guards: [{name: new, newErrorTemplate: true}]"))
-            assertThat(policy(field, "set: false").action().strategy()).isEqualTo(Action.Strategy.PROGRESSIVE);
+        assertThat(policy("guards: [{name: new, newErrorTemplate: true}]", "set: false")
+                        .action()
+                        .strategy())
+                .isEqualTo(Action.Strategy.IMMEDIATE);
+        assertThat(policy("strategy: progressive", "set: false").action().strategy())
+                .isEqualTo(Action.Strategy.PROGRESSIVE);
     }
 
     @Test
@@ -160,7 +164,7 @@ class ThresholdPolicyTest {
     }
 
     private static Decider decider(String field, String action) {
-        return policy(field, action).decider("v1", null);
+        return policy(field, action).decider("v1");
     }
 
     private static TuningPolicy policy(String field, String action) {

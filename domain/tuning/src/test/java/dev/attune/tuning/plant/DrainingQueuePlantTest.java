@@ -33,7 +33,7 @@ class DrainingQueuePlantTest {
 
     @Test
     @DisplayName("with the queue's length as proxy a hard goal holds while items double, and the bound is well used")
-    void withADeputy_theGoalHolds() {
+    void withAProxy_theGoalHolds() {
         double over = 0;
         double worst = 0;
         double held = 0;
@@ -54,7 +54,7 @@ class DrainingQueuePlantTest {
 
     @Test
     @DisplayName("without it the bound runs away below the queue that drains")
-    void withoutADeputy_theBoundIsCutTooFar() {
+    void withoutAProxy_theBoundIsCutTooFar() {
         Plant with = new Plant(1, true);
         Plant without = new Plant(1, false);
         with.run();
@@ -68,8 +68,9 @@ class DrainingQueuePlantTest {
         final Noise noise;
         final boolean proxy;
         final GoalPlant loop = new GoalPlant(
-                new Goal(GOAL, Goal.Kind.HARD, Goal.Direction.BELOW, false, 0.03, 1),
-                new Model(ITEM, Model.ERROR_MIN, 0.02, 1),
+                new Goal(GOAL, Goal.Kind.HARD, Goal.Direction.BELOW, 0.03),
+                new Model(ITEM),
+                1,
                 RANGE,
                 1_000,
                 QueueMemoryPlantTest.limits());

@@ -40,6 +40,11 @@ final class GoalPlant {
     private long now = 1_000_000;
 
     GoalPlant(Goal goal, @Nullable Model model, ValueRange range, double start, Limits limits) {
+        this(goal, model, 0, range, start, limits);
+    }
+
+    /** @param lagTicks how long a move takes to show in the metric */
+    GoalPlant(Goal goal, @Nullable Model model, int lagTicks, ValueRange range, double start, Limits limits) {
         decider = new Decider(
                 "plant",
                 "v1",
@@ -48,11 +53,7 @@ final class GoalPlant {
                         goal,
                         model,
                         range,
-                        new GoalController.Timing(
-                                TICK_MILLIS,
-                                (model == null ? 1 : model.delayTicks() + 1) * TICK_MILLIS,
-                                300_000,
-                                7_200_000),
+                        new GoalController.Timing(TICK_MILLIS, (lagTicks + 1) * TICK_MILLIS, 300_000, 7_200_000),
                         new KeyDirection(0, true, false, false)),
                 new GuardChain(range, limits),
                 TICK_MILLIS,

@@ -105,8 +105,8 @@ class NegativePlantTest {
 
     private static GoalPlant loop(double start) {
         return new GoalPlant(
-                new Goal(495, Goal.Kind.HARD, Goal.Direction.BELOW, false, 0.03, 1),
-                new Model(1, 1.06, 0.02, 0),
+                new Goal(495, Goal.Kind.HARD, Goal.Direction.BELOW, 0.03),
+                new Model(1),
                 RANGE,
                 start,
                 QueueMemoryPlantTest.limits());

@@ -285,7 +285,7 @@ class PoolGoalTest {
                     .read("kind: TuningPolicy\nmetadata: {name: pool, app: orders}\nspec:\n  key: pool.size\n"
                             + "  envelope: [2, 30]\n  goal: {" + goal + "}\n  " + more)
                     .get(0);
-            decider = policy.decider("r1", null);
+            decider = policy.decider("r1");
             memory = Memory.start(policy.rhythm().changesPerHour(), fleet.nowMillis);
             value = fleet.instances.get(0).pool;
             declared = Setting.of(value);

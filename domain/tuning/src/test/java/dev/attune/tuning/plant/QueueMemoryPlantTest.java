@@ -8,9 +8,7 @@ import dev.attune.tuning.control.Model;
 import dev.attune.tuning.control.ValueRange;
 import dev.attune.tuning.guard.Limits;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,8 +40,9 @@ class QueueMemoryPlantTest {
         for (int seed = 0; seed < seeds; seed++) {
             Noise noise = new Noise(40_000 + seed);
             GoalPlant loop = new GoalPlant(
-                    new Goal(GOAL, Goal.Kind.HARD, Goal.Direction.BELOW, false, 0.03, 1),
-                    profile(noise, lag),
+                    new Goal(GOAL, Goal.Kind.HARD, Goal.Direction.BELOW, 0.03),
+                    new Model(ALPHAS[0]),
+                    lag,
                     RANGE,
                     200,
                     limits());
@@ -68,16 +67,6 @@ class QueueMemoryPlantTest {
         assertThat(worst).isLessThanOrEqualTo(0.05);
         assertThat(value / ticks / bestStatic).isGreaterThanOrEqualTo(1.25);
         assertThat(changes / ticks).isLessThanOrEqualTo(0.3);
-    }
-
-    private static Model profile(Noise noise, int lag) {
-        List<Model.Sample> samples = new ArrayList<>();
-        for (double key : new double[] {60, 160, 260, 360}) {
-            double[] metric = new double[10];
-            for (int i = 0; i < metric.length; i++) metric[i] = (BASE + key) * (1 + 0.02 * noise.normal());
-            samples.add(new Model.Sample(key, metric));
-        }
-        return Model.fit(samples, false, lag).model();
     }
 
     static Limits limits() {

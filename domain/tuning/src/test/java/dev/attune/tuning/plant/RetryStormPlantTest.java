@@ -58,8 +58,9 @@ class RetryStormPlantTest {
     private static double run(int seed, Bound bound) {
         Noise noise = new Noise(95_000 + seed);
         GoalPlant loop = new GoalPlant(
-                new Goal(0.8 * DEADLINE_SECONDS, Goal.Kind.HARD, Goal.Direction.BELOW, true, 0.03, 1),
-                new Model(1, 4, 0.05, 1),
+                new Goal(0.8 * DEADLINE_SECONDS, Goal.Kind.HARD, Goal.Direction.BELOW, 0.03),
+                new Model(1.0 / CAPACITY[0]),
+                1,
                 RANGE,
                 400,
                 QueueMemoryPlantTest.limits());

@@ -109,7 +109,7 @@ public record ScenarioRun(double ofDeclared, double ofBest, double recoverySecon
                 (TuningPolicy) PoolFleet.READER.read(scenario.policyText()).get(0);
         SignalStore store = new SignalStore("orders", SignalLimits.DEFAULT);
         store.want(policy.selectors(), List.of());
-        Decider decider = policy.decider("r1", null);
+        Decider decider = policy.decider("r1");
         Memory memory = Memory.start(policy.rhythm().changesPerHour(), START_MILLIS);
         ServiceModel model = scenario.models().get();
         Setting declared = Setting.of(scenario.declared());

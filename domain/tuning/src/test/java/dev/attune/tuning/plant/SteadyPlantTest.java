@@ -51,8 +51,9 @@ class SteadyPlantTest {
             Noise noise = new Noise(61_000);
             Noise.Drift drift = noise.new Drift(phi, 0.025);
             GoalPlant loop = new GoalPlant(
-                    new Goal(100, Goal.Kind.SOFT, Goal.Direction.TRACK, true, 0.1, 1),
-                    new Model(-1, 2, 0.025, 1),
+                    new Goal(100, Goal.Kind.SOFT, Goal.Direction.TRACK, 0.1),
+                    new Model(-2),
+                    1,
                     new ValueRange(1, 1_000, 1, ValueRange.Scale.LOG, ValueRange.Relief.UP),
                     50,
                     QueueMemoryPlantTest.limits());

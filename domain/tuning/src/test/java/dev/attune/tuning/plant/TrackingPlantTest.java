@@ -34,8 +34,9 @@ class TrackingPlantTest {
         for (int seed = 0; seed < 5; seed++) {
             Noise noise = new Noise(50_000 + seed);
             GoalPlant loop = new GoalPlant(
-                    new Goal(1, Goal.Kind.SOFT, Goal.Direction.TRACK, true, 0.1, 1),
-                    new Model(-gamma, 2, 0.05, lag),
+                    new Goal(1, Goal.Kind.SOFT, Goal.Direction.TRACK, 0.1),
+                    new Model(-gamma / 100),
+                    lag,
                     RANGE,
                     100,
                     new Limits(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY, 0.25, 0.5, 0, 0, 0, 0));
@@ -76,7 +77,7 @@ class TrackingPlantTest {
     @ParameterizedTest
     @ValueSource(doubles = {0.1, 10})
     void aTypedGainThatIsTenTimesOff_isCorrected(double gain) {
-        GoalPlant loop = workers(new Model(gain, 4, 0.02, 0));
+        GoalPlant loop = workers(new Model(gain * 0.01));
 
         for (int t = 0; t < 10; t++) loop.tick(0.01 * loop.current());
 
@@ -95,7 +96,7 @@ class TrackingPlantTest {
 
     private static GoalPlant workers(@Nullable Model prior) {
         return new GoalPlant(
-                new Goal(0.6, Goal.Kind.SOFT, Goal.Direction.TRACK, true, 0.1, 1),
+                new Goal(0.6, Goal.Kind.SOFT, Goal.Direction.TRACK, 0.1),
                 prior,
                 new ValueRange(2, 1_000, 1, ValueRange.Scale.LINEAR, ValueRange.Relief.NONE),
                 20,

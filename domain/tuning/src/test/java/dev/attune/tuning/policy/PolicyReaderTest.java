@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.guards.GuardSpec;
+import dev.attune.signals.expression.Expression;
 import dev.attune.signals.expression.Language;
 import dev.attune.signals.series.Selector;
 import dev.attune.tuning.control.Goal;
 import dev.attune.tuning.control.GoalController;
-import dev.attune.tuning.control.Model;
 import dev.attune.tuning.control.ValueRange;
 import dev.attune.tuning.decision.Mode;
 import dev.attune.tuning.decision.OnMissing;
@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PolicyReaderTest {
     private static final PolicyReader READER = new PolicyReader(new Language());
@@ -35,8 +37,8 @@ class PolicyReaderTest {
                 metric: max(jvm_memory_used_bytes{area="heap"}, 30s) / max(jvm_memory_max_bytes{area="heap"}, 30s)
                 below: 0.80
                 kind: hard
-                model: linear
-                gain: auto
+                deadBand: 3%
+                helps: lower
               binding: last(http_queue_size) >= 0.5 * current("http.queue.maxSize")
               guards:
                 - {name: p95,    expr: 'quantile(0.95, http_server_requests_seconds{}, 1m)', worse: up, margin: 10%, critical: true}
@@ -51,18 +53,8 @@ class PolicyReaderTest {
             metadata: {name: quiet, app: orders}
             spec:
               key: log.level
-              steps: {when: 'rate(log_lines_total{level="ERROR"}, 1m) > 50', for: 2m, set: WARN}
-              return: {when: 'rate(log_lines_total{level="ERROR"}, 5m) < 5', for: 15m, to: previous}
-            ---
-            kind: TuningPolicy
-            metadata: {name: pool, app: orders}
-            spec:
-              keys: [http.pool.size, http.queue.maxSize]
-              ranges: [{min: 1, max: 64}, {min: 8, max: 4096, scale: log}]
-              maximize: rate(http_ok_within_slo_total, 1m)
-              method: hillclimb
-              cohort: 20%
-              maxRegretPerDay: 2%
+              steps: {when: 'rate(log_lines_total{level="ERROR"}, 1m) > 50', for: 2m, set: WARN, clear: 'rate(log_lines_total{level="ERROR"}, 5m) < 5'}
+              return: { for: 15m, to: previous}
             ---
             kind: RolloutPolicy
             metadata: {name: careful, app: orders}
@@ -111,19 +103,81 @@ class PolicyReaderTest {
                         "http_server_requests_seconds",
                         "http_requests_failed_total",
                         "http_requests_total");
-        assertThat(policy.decider("v1", null).controller()).isInstanceOf(GoalController.class);
-        assertThat(policy.decider("v1", new Model(0.1, 4, 0.02, 1)).key()).isEqualTo("http.queue.maxSize");
+        assertThat(policy.decider("v1").controller()).isInstanceOf(GoalController.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            mode: approve | mode: shadow | mode: shadow | mode: recommend | false
+            mode: approve | holdout: 1m | holdout | strategy: progressive | true
+            mode: approve | holdout: 0s | holdout | strategy: progressive | false
+            mode: approve | combine: safest | combine | priority | true
+            mode: approve | combine: priority | combine | priority | false
+            mode: approve | ranges: [{min: 1, max: 9}] | ranges | range | false
+            key: http.queue.maxSize | keys: [size] | keys | key | false
+            kind: hard | kind: superhard | goal.kind: superhard | kind: hard | false
+            kind: hard | gain: auto | goal.gain: auto | helps | false
+            kind: hard | model: log;   gain: 1 | goal.model | helps | true
+            kind: hard | model: log | goal.model | helps | false
+            kind: hard | model: linear;   gain: 1 | goal.model | helps | false
+            kind: hard | share: 2 | goal.share | a lower limits.maxStep | true
+            kind: hard | share: 1 | goal.share | a lower limits.maxStep | false
+            kind: hard | deputy: last(items) | goal.deputy | proxy | false
+            for: 15m | when: 'last(calm) > 1' | return.when | steps.clear | false
+            """)
+    void aRemovedField_isRefusedWithItsReplacement_andPausesAStoredPolicyOnlyIfItMatters(
+            String kept, String added, String field, String replacement, boolean pauses) {
+        String text = (QUEUE + "---\n" + LEVEL).replaceFirst(kept, added.replace("; ", "\n  "));
+        String message = field + " was removed (use " + replacement;
+
+        assertThatThrownBy(() -> READER.read(text)).hasMessageContaining(message);
+        List<Policy> stored = READER.readStored(text);
+        assertThat(stored).hasSize(3);
+        String unsupported = ((TuningPolicy) stored.get(0)).unsupported();
+        if (pauses) assertThat(unsupported).startsWith(message);
+        else assertThat(unsupported).isEmpty();
+        assertThat(((TuningPolicy) stored.get(1)).unsupported()).isEmpty();
+        assertThat(READER.guards(text)).hasSize(3);
     }
 
     @Test
-    void aGoalsProxy_isReadUnderBothItsNames() {
-        for (String name : List.of("proxy", "deputy")) {
-            String text = QUEUE.replaceFirst("gain: auto", "gain: auto\n    " + name + ": max(queue_items, 10s)");
-            Method.ByGoal method =
-                    (Method.ByGoal) ((TuningPolicy) READER.read(text).get(0)).method();
+    void renamedFieldsOfStoredPolicies_areReadAsTheirSuccessors() {
+        List<Policy> stored = READER.readStored(QUEUE.replace("mode: approve", "mode: shadow")
+                        .replace("kind: hard", "kind: superhard\n    deputy: max(queue_items, 10s)")
+                + "---\n" + LEVEL.replace("return: {", "return: {when: 'last(calm) > 1', "));
 
-            assertThat(method.proxy()).as(name).isNotNull();
-        }
+        TuningPolicy queue = (TuningPolicy) stored.get(0);
+        assertThat(queue.mode()).isEqualTo(Mode.RECOMMEND);
+        assertThat(((Method.ByGoal) queue.method()).goal().kind()).isEqualTo(Goal.Kind.HARD);
+        assertThat(queue.signals()).containsKey(GoalController.PROXY);
+        assertThat(((TuningPolicy) stored.get(1)).signals().get("clear"))
+                .extracting(Expression::text)
+                .isEqualTo("last(calm) > 1");
+    }
+
+    @Test
+    void storedHillClimbing_isReadWithItsKeys_butCannotRun() {
+        String text =
+                """
+                kind: TuningPolicy
+                metadata: {name: pool, app: orders}
+                spec:
+                  keys: [http.pool.size, http.queue.maxSize]
+                  ranges: [{min: 1, max: 64}, {min: 8, max: 4096, scale: log}]
+                  maximize: rate(http_ok_within_slo_total, 1m)
+                  method: hillclimb
+                  cohort: 20%
+                  windows: 3
+                  maxRegretPerDay: 2%
+                """;
+
+        assertMistake(text, 6, 13, "maximize was removed (use a goal or steps instead)");
+        TuningPolicy stored = (TuningPolicy) READER.readStored(text).get(0);
+        assertThat(stored.keys()).containsExactly("http.pool.size", "http.queue.maxSize");
+        assertThatThrownBy(() -> stored.decider("v1")).hasMessageContaining("maximize was removed");
     }
 
     @Test
@@ -135,14 +189,12 @@ class PolicyReaderTest {
                 .as("nothing acts by itself unless its author says so")
                 .isEqualTo(Mode.RECOMMEND);
         assertThat(level.signals()).containsOnlyKeys("when", "clear");
-        assertThat(level.decider("v1", null).controller()).isNotNull();
+        assertThat(level.decider("v1").controller()).isNotNull();
         assertThat(level.action().strategy())
                 .as("a word without guards changes at once")
                 .isEqualTo(Action.Strategy.IMMEDIATE);
         assertThat(level.warmUpMillis()).isEqualTo(300_000);
-        TuningPolicy pool = (TuningPolicy) policies.get(1);
-        assertThat(pool.climb().regretPerDay()).isEqualTo(0.02);
-        RolloutPolicy rollout = (RolloutPolicy) policies.get(2);
+        RolloutPolicy rollout = (RolloutPolicy) policies.get(1);
         assertThat(rollout.stages()).hasSize(4);
         assertThat(rollout.keys()).contains("http.*");
         assertThat(rollout.rollBackWhenInconclusive()).isFalse();
@@ -184,7 +236,7 @@ class PolicyReaderTest {
         assertMistake(QUEUE.replace("0 9 * * FRI", "0 9 * *"), 20, 12, "");
         assertMistake(QUEUE.replace("25%", "a lot"), 19, 32, "expected: a number or a share");
         assertMistake(LEVEL.replace("set: WARN", "set: WARN, change: 10%"), 5, 10, "either set or change");
-        assertMistake(LEVEL.replace("30%, 100%", "30%, 90%"), 21, 3, "expected: 100%");
+        assertMistake(LEVEL.replace("30%, 100%", "30%, 90%"), 11, 3, "expected: 100%");
         assertMistake("", 1, 1, "at least one document");
         assertMistake("kind: Cow\nmetadata: {name: a, app: b}\nspec: {}\n", 1, 7, "TuningPolicy or RolloutPolicy");
     }
@@ -223,7 +275,6 @@ class PolicyReaderTest {
                 """
                   file: pools.toml
                   range: {min: 8, max: 4096, step: 8, scale: log, relief: down}
-                  combine: safest
                   priority: 7
                   strategy: atomic
                   verify: 5m
@@ -236,21 +287,11 @@ class PolicyReaderTest {
                         "pools.toml",
                         List.of(new ValueRange(8, 4_096, 8, ValueRange.Scale.LOG, ValueRange.Relief.DOWN)),
                         Action.Strategy.ATOMIC,
-                        Action.Combine.SAFEST,
                         7,
                         300_000,
-                        0,
-                        false,
                         false,
                         Double.POSITIVE_INFINITY));
-        assertThatThrownBy(() -> READER.read(text.replace("verify: 5m", "holdout: 60s")))
-                .hasMessageContaining("holdout: with strategy atomic");
-        String held = text.replace("strategy: atomic", "strategy: immediate").replace("verify: 5m", "holdout: 60s");
-        assertThat(((TuningPolicy) READER.read(held).get(0)).action().holdoutMillis())
-                .isEqualTo(60_000);
-        assertThatThrownBy(() -> READER.read(held.replace("60s", "30s"))).hasMessageContaining("0, or 1m..1h");
-        assertThatThrownBy(() -> READER.read(text.replace(", relief: down", "")))
-                .hasMessageContaining("expected: relief of the range");
+
         assertThatThrownBy(() -> READER.read(QUEUE.replace("  envelope: [32, 1024]\n", "")))
                 .hasMessageContaining("expected: a range or an envelope");
         assertThatThrownBy(() -> READER.read(text.replace("pools.toml", "../etc/passwd")))

@@ -261,7 +261,7 @@ class PresetTest {
         /** Runs so many metric steps, or ticks if those are longer than a minute. */
         void run(int steps, Runnable report) {
             long tick = policy.rhythm().tickMillis();
-            Decider decider = policy.decider("r1", null);
+            Decider decider = policy.decider("r1");
             for (int i = 0; i < steps; i++) {
                 report.run();
                 now += tick > 60_000 ? tick : Steps.DEFAULT.millis();

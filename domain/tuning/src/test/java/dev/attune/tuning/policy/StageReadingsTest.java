@@ -43,7 +43,7 @@ class StageReadingsTest {
                     spec:
                       key: pool.size
                       range: {min: 1, max: 64}
-                      maximize: rate(http_total, 1m)
+                      goal: {metric: 'rate(http_total, 1m)', above: 1, helps: higher}
                       guards:
                         - {name: p95, expr: 'quantile(0.95, latency, 30s)', margin: 5%, critical: true}
                         - {name: errors, counts: [failed_total, http_total], margin: 50%, critical: true}

@@ -118,8 +118,8 @@ public final class LogLineRoutes implements Routes {
             SignalOrigin source = new SignalOrigin(
                     scope, json.path("instance").asText(defaults.instance), Collections.emptySortedMap(), "jsonl");
             LogLine line = LogObject.line(json);
-            // Only "ts" sets the time. A logger's own timestamp, as in a file that is sent again, would reject lines
-            // that earlier versions accepted.
+            // Only "ts" sets the time. A logger's own timestamp, as in a file that is sent again, would get its lines
+            // rejected.
             if (!json.has("ts")) line = new LogLine(0, line.level(), line.text());
             read.bySource.computeIfAbsent(source, none -> new ArrayList<>()).add(line);
         } catch (AttuneException | IllegalArgumentException e) {

@@ -39,7 +39,7 @@ final class MetricReducer {
 
     /** The calls to the leader. Called on any thread; must not block. */
     interface Leader {
-        /** Returns the names of the metrics that get time series. A leader of an earlier version fails. */
+        /** Returns the names of the metrics that get time series.  */
         CompletableFuture<Set<String>> listStoredMetrics(SignalScope scope);
 
         CompletableFuture<IngestResult> take(List<SignalBatch> batches);

@@ -93,7 +93,7 @@ final class SettingsFollower {
         signals.nameWork(scope, applied);
     }
 
-    /** The oldest settings take precedence. An earlier version or a node with a larger heap may have stored too many. */
+    /** The oldest settings take precedence. A node with a larger heap may have stored too many. */
     private List<KeyValue> selectWithinLimit(List<KeyValue> found) {
         long limit = ListLimit.loadableMetricSettingsBytes();
         long remaining = limit;

@@ -8,7 +8,6 @@ import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.signals.expression.Expression;
@@ -121,8 +120,6 @@ public final class SignalService {
     /** Replaces the metric settings and returns the revision. Blocks. The leader connects to any target they name. */
     public long put(Principal caller, SignalScope scope, SignalSettings settings) {
         require(caller, Verb.ADMIN, scope);
-        reads.requireFeatureIf(!settings.requests().isEmpty(), ClusterFeature.REQUEST_METRIC);
-        reads.requireFeatureIf(!settings.work().isEmpty(), ClusterFeature.WORK_TIMER);
         List<Operation> writes = List.of(
                 Operation.Put.of(SignalSettings.key(scope), Json.write(settings.json())),
                 audit.record(caller.name(), "signal.settings", scope.toString(), ""));

@@ -5,6 +5,7 @@ import dev.attune.autopilot.tuning.api.NewestDecisions;
 import dev.attune.autopilot.tuning.api.OverrideRoutes;
 import dev.attune.autopilot.tuning.api.PendingProposals;
 import dev.attune.autopilot.tuning.api.TuneRoutes;
+import dev.attune.autopilot.tuning.api.UnsupportedPolicies;
 import dev.attune.autopilot.tuning.describe.PolicyDescriptionRoutes;
 import dev.attune.autopilot.tuning.describe.PolicyDescriptionService;
 import dev.attune.autopilot.tuning.engine.PolicySignals;
@@ -27,6 +28,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyCache;
 import dev.attune.services.policies.PolicyTexts;
+import dev.attune.services.problems.ProblemSource;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.rollouts.RolloutOperations;
 import java.time.Clock;
@@ -42,6 +44,7 @@ public final class TuningWiring {
     private final Proposals proposals;
     private final Decisions newest;
     private final TuningSteps steps;
+    private final ProblemSource problems;
 
     /**
      * The dependencies of tuning.
@@ -80,13 +83,14 @@ public final class TuningWiring {
         DecisionService decisions = new DecisionService(services, views);
         OverrideService overrides =
                 new OverrideService(services, views, given.files().publisher());
-        BacktestService backtests = new BacktestService(services, views, given.policies());
+        BacktestService backtests = new BacktestService(services, given.policies());
         host = new TuningHost(services, given.status());
         routes = new TuneRoutes(
                 views, decisions, overrides, backtests, new KeyTimelineService(reads, views), given.clock());
         proposals = new PendingProposals(views, given.clock());
         newest = new NewestDecisions(views);
         steps = new StepReverter(newest, views, decisions, given.clock());
+        problems = new UnsupportedPolicies(reads, cachedPolicies);
         switches = new OverrideRoutes(overrides);
         descriptions =
                 new PolicyDescriptionRoutes(new PolicyDescriptionService(services.reads(), views, cachedPolicies));
@@ -115,6 +119,10 @@ public final class TuningWiring {
 
     public TuningSteps steps() {
         return steps;
+    }
+
+    public ProblemSource problems() {
+        return problems;
     }
 
     public TuningMetrics metrics() {

@@ -8,7 +8,6 @@ import dev.attune.http.memory.Caches;
 import dev.attune.services.policies.GuardTexts;
 import dev.attune.signals.expression.Language;
 import dev.attune.signals.series.Selector;
-import dev.attune.signals.series.Steps;
 import dev.attune.tuning.policy.PolicyReader;
 import java.util.List;
 import java.util.function.Supplier;
@@ -50,9 +49,7 @@ public final class Guards {
     }
 
     private static List<GuardSpec> parse(Source source) {
-        List<GuardSpec> guards = new PolicyReader(
-                        Language.shared(), Steps.DEFAULT, source.level.enables(Behavior.GUARDS_CRITICAL))
-                .guards(source.text);
+        List<GuardSpec> guards = new PolicyReader(Language.shared()).guards(source.text);
 
         if (source.level.enables(Behavior.GUARD_COUNTERS_CHECKED)) return List.copyOf(guards);
         return guards.stream()

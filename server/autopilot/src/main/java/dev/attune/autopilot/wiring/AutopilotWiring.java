@@ -181,6 +181,11 @@ final class AutopilotWiring implements Autopilot {
             }
 
             @Override
+            public ProblemSource policyProblems() {
+                return tuning.problems();
+            }
+
+            @Override
             public List<MigrationStep> listMigrationSteps() {
                 return List.of();
             }

@@ -370,6 +370,7 @@ public final class AttuneNode implements AutoCloseable {
                                 new KeyspaceClient(core.keyspace()),
                                 files.pipeline().rules()));
         problems.local().add("metrics", autopilot.metricProblems());
+        problems.shared().add("policies", tuning.policyProblems());
         problems.addRollouts(rollouts);
         problems.mount(table, leader);
         tuning.start(table, leader::every);

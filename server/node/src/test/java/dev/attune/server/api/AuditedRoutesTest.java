@@ -140,8 +140,7 @@ final class AuditedRoutesTest {
             Map.entry("switchApplicationTuningOn", "tune.switch-on")));
 
     /** What needs decisions of a policy, for which signals must come in for a while: DecisionCommandsTest looks at it. */
-    private static final Set<String> OF_DECISIONS =
-            Set.of("approveDecision", "rejectDecision", "revertDecision", "profilePolicy");
+    private static final Set<String> OF_DECISIONS = Set.of("approveDecision", "rejectDecision", "revertDecision");
 
     /** Routes that need a login. LoginIT and PasswordLoginIT check their records. */
     private static final Set<String> OF_LOGINS = Set.of("logIn", "logOut", "logInWithPassword", "changePassword");
@@ -346,7 +345,7 @@ final class AuditedRoutesTest {
                 kind: TuningPolicy
                 metadata: {name: queue, app: orders}
                 spec:
-                  mode: shadow
+                  mode: recommend
                   key: queue.size
                   file: queue.yaml
                   range: {min: 8, max: 4096, relief: down}

@@ -62,7 +62,7 @@ final class OpenApiTest extends OrdersOnNode {
                 kind: TuningPolicy
                 metadata: {name: queue, app: orders}
                 spec:
-                  mode: shadow
+                  mode: recommend
                   key: size
                   range: {min: 8, max: 4096, relief: down}
                   goal: {metric: 'avg(heap, 30s)', below: 0.80, kind: hard, gain: 0.0005}

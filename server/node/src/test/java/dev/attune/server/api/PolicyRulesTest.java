@@ -183,7 +183,7 @@ final class PolicyRulesTest extends OrdersOnNode {
                 "policy rival",
                 "queue.size is changed by policy queue of queue.policy too");
         refused(call("PUT", path("owned", "again.policy"), QUEUE), 400, "metadata.name: in queue.policy too");
-        put("owned", "rival.policy", rival.replace("mode: auto", "mode: shadow"));
+        put("owned", "rival.policy", rival.replace("mode: auto", "mode: recommend"));
         refused(
                 call("PUT", path("owned", "careful.policy"), CAREFUL + "  guardsFrom: nobody\n"),
                 400,
@@ -192,26 +192,12 @@ final class PolicyRulesTest extends OrdersOnNode {
     }
 
     @Test
-    void whatWasTriedForAProfile_isCheckedBeforeItIsBelieved() throws Exception {
+    void theEnvelope_isShownAsTheRange() throws Exception {
         put("tried", "application.yaml", "queue:\n  size: 64\n");
-        put("tried", "queue.policy", QUEUE.replace("mode: auto", "mode: shadow"));
+        put("tried", "queue.policy", QUEUE.replace("mode: auto", "mode: recommend"));
         String path = "/api/v1/envs/tried/apps/orders/tune/policies/queue";
         assertThat(json(call("GET", path, "")).path("range").toString())
                 .contains("\"min\":32.0", "\"max\":1024.0", "\"scale\":\"linear\"");
-        refused(call("POST", path + "/profile", "{\"tried\":[]}"), 400, "expected: 1..64");
-        String one = "{\"value\":64,\"from\":300,\"to\":400,\"instances\":[\"i1\"]}";
-        refused(call("POST", path + "/profile", "{\"tried\":[" + one + "]}"), 400, "from > to");
-        refused(
-                call(
-                        "POST",
-                        path + "/profile",
-                        "{\"tried\":[" + one.replace("400", "100").replace("\"i1\"", "") + "]}"),
-                400,
-                "instances: 0");
-        refused(
-                call("POST", path + "/profile", "{\"tried\":[" + one.replace("400", "100") + "]}"),
-                412,
-                "leave each for some windows");
     }
 
     @Test

@@ -15,7 +15,7 @@ final class TuneApiTest extends SharedNodeFixture {
             kind: TuningPolicy
             metadata: {name: queue, app: orders}
             spec:
-              mode: shadow
+              mode: recommend
               key: queue.size
               envelope: [32, 1024]
               goal: {metric: 'avg(heap, 30s)', below: 0.8, kind: hard, gain: 0.0005}
@@ -56,7 +56,7 @@ final class TuneApiTest extends SharedNodeFixture {
         JsonNode listed =
                 json(call("GET", "/api/v1/envs/prod/tune", "")).path("policies").path(0);
         assertThat(listed.path("policy").asText()).isEqualTo("queue");
-        assertThat(listed.path("mode").asText()).isEqualTo("shadow");
+        assertThat(listed.path("mode").asText()).isEqualTo("recommend");
         org.awaitility.Awaitility.await()
                 .atMost(java.time.Duration.ofSeconds(30))
                 .until(() -> json(call("GET", tune("prod", "/policies/queue/decisions?all=true"), ""))

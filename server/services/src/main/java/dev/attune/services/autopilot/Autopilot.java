@@ -42,6 +42,9 @@ public interface Autopilot {
 
         TuningSteps tuningSteps();
 
+        /** Returns the check for stored policies that cannot run. */
+        ProblemSource policyProblems();
+
         /** Returns the steps that migrate the tuning state. */
         List<MigrationStep> listMigrationSteps();
 

@@ -58,8 +58,14 @@ final class PolicyCheck {
     void check(FileSnapshot snapshot, String text, PendingFiles pending) {
         Map<Coordinate, Bytes> contents = new HashMap<>(pending.contents());
         contents.put(snapshot.file(), Bytes.utf8(text));
-        List<Policy> policies =
-                Futures.await(PolicyTexts.compile(text.length(), () -> texts.read(snapshot.file(), text)));
+        // A stored file may break rules for new ones, which must not stop a deployment that leaves it as it is.
+        boolean stored = snapshot.current() > 0 && snapshot.readCurrentContent().equals(Bytes.utf8(text));
+        List<Policy> policies = Futures.await(PolicyTexts.compile(
+                text.length(),
+                () -> stored ? texts.readStored(snapshot.file(), text) : texts.read(snapshot.file(), text)));
+        for (Policy each : policies)
+            if (!stored && each instanceof TuningPolicy tuning && tuning.lacksDirection())
+                throw invalid(each, TuningPolicy.NO_DIRECTION);
         PolicySizeLimit.requireRoom(store, contents);
 
         check(snapshot, policies, pending);
@@ -98,7 +104,7 @@ final class PolicyCheck {
                     || !PolicyTexts.isPolicy(other)
                     || text.isEmpty()) return;
             try {
-                texts.read(other, Documents.decode(text))
+                texts.readStored(other, Documents.decode(text))
                         .forEach(each -> found.add(new PolicyFiles.Found(other, each)));
             } catch (AttuneException e) {
                 // The check of that file reports it.
@@ -136,11 +142,9 @@ final class PolicyCheck {
                     other.policy().metadata().name().equals(policy.metadata().name());
             if (self || !(other.policy() instanceof TuningPolicy rival) || rival.mode() != Mode.AUTO) continue;
             Action own = policy.action();
-            boolean safest =
-                    own.combine() == Action.Combine.SAFEST && rival.action().combine() == Action.Combine.SAFEST;
             boolean apart = !own.file().equals(rival.action().file())
                     || own.priority() != rival.action().priority();
-            if (safest || apart) continue;
+            if (apart) continue;
             for (String key : policy.keys())
                 if (rival.keys().contains(key))
                     throw invalid(
@@ -148,13 +152,11 @@ final class PolicyCheck {
                             "key: " + key + " is changed by policy "
                                     + rival.metadata().name() + " of "
                                     + other.file().file()
-                                    + " too (expected: one policy in mode auto for a key, another priority, or combine:"
-                                    + " safest for both)");
+                                    + " too (expected: one policy in mode auto for a key, or another priority)");
         }
     }
 
     private void checkKeys(FileSnapshot snapshot, TuningPolicy policy, PendingFiles pending, boolean acting) {
-        if (policy.lacksDirection()) throw invalid(policy, TuningPolicy.NO_DIRECTION);
         Coordinate file = snapshot.file();
         Coordinate target = new Coordinate(
                 file.environment(),

@@ -111,12 +111,13 @@ final class LevelImpact {
             case PROMOTION_KEEPS_SECRETS, SECRETS_NAMED, REPLACED_SECRETS_ENCRYPTED ->
                 content.text().contains(SecretSyntax.ENCRYPTED_START);
             case GOALS_NEED_NO_GAIN ->
-                hasPolicy(content, each -> each.mode().compareTo(Mode.APPROVE) >= 0 && each.isGoalWithoutGain());
+                hasPolicy(content, each -> each.mode().compareTo(Mode.APPROVE) >= 0 && each.lacksDirection());
             case GUARDS_CRITICAL -> hasPolicy(content, each -> !each.guards().isEmpty());
             case POLICY_FILES_BY_NAME -> content.file().endsWith(PolicyTexts.SUFFIX);
             case TUNING_IMMEDIATE ->
                 hasPolicy(
-                        content, each -> each.action().stagedByDefault() && !(each.method() instanceof Method.ByClimb));
+                        content,
+                        each -> each.action().yieldsToRolloutPolicy() && !(each.method() instanceof Method.ByClimb));
             case TUNING_CONTINUES, RELEASES_STORE_EDIT, PINS_HOLD_VALUES ->
                 hasPolicy(content, each -> each.mode().compareTo(Mode.APPROVE) >= 0);
             case FLAG_OFF_FIRST -> hasPolicy(content, each -> each.offValue().isPresent());

@@ -4,7 +4,6 @@ import com.github.benmanes.caffeine.cache.Cache;
 import dev.attune.config.format.Documents;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.StoredRelease;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.memory.Caches;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -31,7 +30,7 @@ public final class PolicyCache {
     private final KeyspaceClient reads;
     private final PolicyTexts texts;
     private final Cache<Bytes, Release> releases = Caches.createSoft(CACHED_MAX);
-    private final Cache<PageKey, Page> pages = Caches.createSoft(CACHED_MAX);
+    private final Cache<Bytes, Page> pages = Caches.createSoft(CACHED_MAX);
 
     /**
      * The parsed content of a policy file.
@@ -43,9 +42,6 @@ public final class PolicyCache {
             policies = List.copyOf(policies);
         }
     }
-
-    /** The defaults of a policy depend on the level. */
-    private record PageKey(Bytes release, CompatibilityLevel level) {}
 
     public PolicyCache(KeyspaceClient reads, PolicyTexts texts) {
         this.reads = reads;
@@ -67,14 +63,13 @@ public final class PolicyCache {
 
     /** Returns the policies in a release of a file. */
     public Page page(Coordinate file, long number) {
-        PageKey key = new PageKey(FileKeys.release(file, number), reads.compatibilityLevel());
+        Bytes key = FileKeys.release(file, number);
         Page known = pages.getIfPresent(key);
         if (known != null) return known;
         Release release = release(file, number);
         return Futures.await(PolicyTexts.compile(release.text().size(), () -> {
             // An earlier request in the queue may have compiled it.
-            Page page =
-                    Objects.requireNonNullElseGet(pages.getIfPresent(key), () -> compile(file, release, key.level()));
+            Page page = Objects.requireNonNullElseGet(pages.getIfPresent(key), () -> compile(file, release));
             pages.put(key, page);
             return page;
         }));
@@ -82,13 +77,12 @@ public final class PolicyCache {
 
     /** Returns the policies in a valid text that is not released yet. */
     List<Policy> parse(Coordinate file, String text) {
-        CompatibilityLevel level = reads.compatibilityLevel();
-        return Futures.await(PolicyTexts.compile(text.length(), () -> texts.readStored(file, text, level)));
+        return Futures.await(PolicyTexts.compile(text.length(), () -> texts.readStored(file, text)));
     }
 
-    private Page compile(Coordinate file, Release release, CompatibilityLevel level) {
+    private Page compile(Coordinate file, Release release) {
         try {
-            return new Page(texts.readStored(file, Documents.decode(release.text()), level), release, "");
+            return new Page(texts.readStored(file, Documents.decode(release.text())), release, "");
         } catch (AttuneException e) {
             // A member with another version accepted this release.
             return new Page(List.of(), release, String.valueOf(e.getMessage()));

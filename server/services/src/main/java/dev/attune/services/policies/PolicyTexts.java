@@ -1,7 +1,5 @@
 package dev.attune.services.policies;
 
-import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -72,10 +70,8 @@ public final class PolicyTexts {
     }
 
     /** Reads a released text; see {@link PolicyReader#readStored}. */
-    List<Policy> readStored(Coordinate file, String text, CompatibilityLevel level) {
-        return checkMetadata(
-                file,
-                new PolicyReader(Language.shared(), steps, level.enables(Behavior.GUARDS_CRITICAL)).readStored(text));
+    public List<Policy> readStored(Coordinate file, String text) {
+        return checkMetadata(file, new PolicyReader(Language.shared(), steps).readStored(text));
     }
 
     private static List<Policy> checkMetadata(Coordinate file, List<Policy> policies) {

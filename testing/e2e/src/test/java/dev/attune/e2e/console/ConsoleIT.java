@@ -35,7 +35,7 @@ class ConsoleIT extends ConsoleFixture {
             kind: TuningPolicy
             metadata: {name: queue, app: orders}
             spec:
-              mode: shadow
+              mode: recommend
               key: queue.size
               envelope: [32, 1024]
               goal: {metric: 'avg(heap, 30s)', below: 0.8, kind: hard, gain: 0.0005}
@@ -272,13 +272,13 @@ class ConsoleIT extends ConsoleFixture {
         browser.click("Pin for 1 hour");
         browser.sees("queue Pinned");
         browser.click("Unpin");
-        browser.click("Mode: Shadow");
-        browser.click("Recommend");
+        browser.click("Mode: Recommend");
+        browser.click("Needs approval");
         browser.confirm("Release to modes");
 
         awaitContent(
                 "envs/modes/apps/orders/files/all.policy",
-                ("# Sizes\n---\n" + POLICY.replace("shadow", "recommend") + other).replace("\n", "\r\n"));
+                ("# Sizes\n---\n" + POLICY.replace("recommend", "approve") + other).replace("\n", "\r\n"));
     }
 
     @Test

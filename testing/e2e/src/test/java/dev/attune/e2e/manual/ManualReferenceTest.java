@@ -59,7 +59,7 @@ final class ManualReferenceTest {
         for (String path : Page.named("docs/reference/policies.md").codeInColumn(1))
             documented.addAll(Arrays.asList(path.split("\\.", -1)));
 
-        assertThat(fields).contains("maxRegretPerDay", "holdout", "guardsFrom");
+        assertThat(fields).contains("envelope", "minChange", "guardsFrom");
         fields.removeAll(documented);
         assertThat(fields)
                 .as("policy fields to add to docs/reference/policies.md")

@@ -194,7 +194,7 @@ final class SignalsIT {
         ProcessResult expression = attune.run("", "signals", "query", APPLICATION, "rate(served_total)");
         assertThat(expression.code()).isNotZero();
         assertThat(expression.err()).contains("no matching overload");
-        ProcessResult last = attune.run("", "signals", "query", APPLICATION, "rate(x{}, 1m)", "--last", "soon");
+        ProcessResult last = attune.run("", "signals", "query", APPLICATION, "rate(x{}, 1m)", "--since", "soon");
         assertThat(last.code()).isEqualTo(2);
         assertThat(last.err()).contains("expected: a time such as");
     }

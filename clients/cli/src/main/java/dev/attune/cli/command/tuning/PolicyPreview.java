@@ -50,14 +50,13 @@ public final class PolicyPreview {
         }
     }
 
-    /** Returns 0 if the file has no tuning policy, or one that needs trials. */
+    /** Returns 0 if the file has no tuning policy. */
     private static long findSpanSeconds(PolicyList listing, Coordinate file) {
         long seconds = 0;
         for (var policy : listing.policies()) {
             if (!policy.application().equals(file.application())
                     || !policy.definition().cluster().equals(file.cluster())
                     || !policy.definition().policyFile().equals(file.file())) continue;
-            if (policy.definition().method().equals("climb")) return 0;
             seconds = Math.min(
                     seconds == 0 ? SECONDS_MAX : seconds, policy.timing().tickSeconds() * TICKS_MAX);
         }

@@ -186,7 +186,7 @@ public final class SignalCommands {
         String metric = "";
 
         @Option(
-                names = {"--since", "--last"},
+                names = "--since",
                 paramLabel = "TIME",
                 description = "How far to look back (default: ${DEFAULT-VALUE}).")
         String since = "10m";
@@ -225,7 +225,7 @@ public final class SignalCommands {
         String expression = "";
 
         @Option(
-                names = {"--since", "--last"},
+                names = "--since",
                 paramLabel = "TIME",
                 description = "How far to look back (default: ${DEFAULT-VALUE}).")
         String since = "10m";

@@ -16,8 +16,6 @@ import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.Table;
-import dev.attune.model.AttuneException;
-import dev.attune.model.ErrorCode;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -50,7 +48,6 @@ public final class TuneCommands {
         tune.addSubcommand("explain", new Explain());
         tune.addSubcommand("timeline", new TuneReportCommands.Timeline());
         tune.addSubcommand("backtest", new TuneReportCommands.Backtest());
-        tune.addSubcommand("profile", new TuneReportCommands.Profile());
         tune.addSubcommand("approve", step("approve", "Approve a value that a tuning policy proposes."));
         tune.addSubcommand(
                 "reject",
@@ -163,9 +160,7 @@ public final class TuneCommands {
             if (state.waiting() != null)
                 return "decision " + state.waiting().decision() + " proposes "
                         + state.waiting().to() + ": attune tune approve";
-            if (state.rollout() != null && state.rollout().trial())
-                return "trying " + state.rollout().to() + " (rollout "
-                        + state.rollout().rollout() + ")";
+
             if (state.rollout() != null)
                 return "changing to " + state.rollout().to() + " (rollout "
                         + state.rollout().rollout() + ")";
@@ -218,14 +213,7 @@ public final class TuneCommands {
         private ApiResponse<DecisionList> list() {
             ApiPath path =
                     which.path().resolve("decisions").query("limit", limit).query("all", all);
-            if (context.json()) return context.client().get(path, DecisionList.class);
-            try {
-                return context.client().get(path.query("fold", true), DecisionList.class);
-            } catch (AttuneException e) {
-                // An older node refuses the parameter.
-                if (e.code() != ErrorCode.INVALID_ARGUMENT) throw e;
-                return context.client().get(path, DecisionList.class);
-            }
+            return context.client().get(context.json() ? path : path.query("fold", true), DecisionList.class);
         }
 
         private static void sentence(StringBuilder text, DecisionList.Entry entry) {
@@ -262,7 +250,7 @@ public final class TuneCommands {
                     .append(decision.term())
                     .append('\n');
             text.append("  checked   ")
-                    .append(String.join(",", orEmpty(decision.reasoning().passed())))
+                    .append(String.join(",", decision.reasoning().passed()))
                     .append('\n');
             for (var each : decision.inputs().evidence().entrySet())
                 text.append("  evidence  ")
@@ -270,7 +258,7 @@ public final class TuneCommands {
                         .append(" = ")
                         .append(Objects.toString(each.getValue(), "unknown"))
                         .append('\n');
-            for (var signal : orEmpty(decision.inputs().signals())) {
+            for (var signal : decision.inputs().signals()) {
                 text.append("  signal    ")
                         .append(signal.name())
                         .append(" = ")
@@ -313,7 +301,7 @@ public final class TuneCommands {
         long decision;
 
         @Option(
-                names = {"-m", "--message", "--reason"},
+                names = {"-m", "--message"},
                 paramLabel = "TEXT",
                 description = "The reason, shown in the history.")
         String message = "";

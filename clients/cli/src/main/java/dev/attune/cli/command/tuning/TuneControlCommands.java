@@ -36,7 +36,7 @@ final class TuneControlCommands {
         @Nullable String length;
 
         @Option(
-                names = {"-m", "--message", "--why"},
+                names = {"-m", "--message"},
                 paramLabel = "TEXT",
                 description = "The reason, shown in the history.")
         String why = "";
@@ -83,10 +83,7 @@ final class TuneControlCommands {
                 description = "The file that contains the key (default: application.yaml).")
         @Nullable String file;
 
-        @Option(
-                names = {"--overlay", "--cluster"},
-                paramLabel = "NAME",
-                description = "The overlay of the file (default: default).")
+        @Option(names = "--overlay", paramLabel = "NAME", description = "The overlay of the file (default: default).")
         @Nullable String cluster;
 
         @Override

@@ -4,8 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.attune.api.tuning.BacktestResponse;
 import dev.attune.api.tuning.KeyTimeline;
-import dev.attune.api.tuning.PolicyInfo;
-import dev.attune.api.tuning.ProfileResponse;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.BaseCommand;
@@ -17,7 +15,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -45,10 +42,7 @@ final class TuneReportCommands {
                 description = "The file that contains the key (default: application.yaml).")
         @Nullable String file;
 
-        @Option(
-                names = {"--overlay", "--cluster"},
-                paramLabel = "NAME",
-                description = "The overlay of the file (default: default).")
+        @Option(names = "--overlay", paramLabel = "NAME", description = "The overlay of the file (default: default).")
         @Nullable String cluster;
 
         @Option(
@@ -106,7 +100,7 @@ final class TuneReportCommands {
         String since = "1h";
 
         @Option(
-                names = {"--overlay", "--cluster"},
+                names = "--overlay",
                 paramLabel = "NAME",
                 description = "The overlay of the file that contains the key (default: default).")
         @Nullable String cluster;
@@ -153,47 +147,6 @@ final class TuneReportCommands {
                             .append('\n');
             }
             return text.isEmpty() ? "the file contains no tuning policy\n" : text.toString();
-        }
-    }
-
-    @Command(
-            description = {
-                "Deprecated: a goal learns this while it runs. Measure how a config key's value affects the metric of a tuning policy. Policies with 'gain: auto' use the result.",
-                "By default, Attune estimates the effect from the values that the key has had in the past. With --cohort, Attune first runs an experiment: it varies the key's value on a few instances, and then restores the original value."
-            })
-    static final class Profile extends BaseCommand {
-        @CommandLine.Mixin
-        TuneCommands.PolicyArgument which = new TuneCommands.PolicyArgument();
-
-        @CommandLine.Mixin
-        TrialOptions trial = new TrialOptions();
-
-        @Override
-        public Integer call() throws InterruptedException {
-            ApiRequest learn = ApiRequest.of("POST", which.path().resolve("profile"));
-            if (trial.cohort > 0) {
-                PolicyInfo policy =
-                        context.client().get(which.path(), PolicyInfo.class).body();
-                learn = ApiRequest.json(
-                        "POST", which.path().resolve("profile"), new ProfileTrials(context, policy, trial).run());
-            }
-            var response = context.client().call(learn, ProfileResponse.class);
-            context.answer(
-                    response,
-                    found -> found.knee() != null
-                            ? "the metric has a knee: the goal is missed at "
-                                    + MetricChart.format(found.knee().missed()) + " and met at "
-                                    + MetricChart.format(found.knee().met())
-                                    + ", and further values change little. No gain fits; a policy without a gain finds the value by measuring."
-                            : String.format(
-                                    Locale.ROOT,
-                                    "gain %s from %d values, R² %.2f, noise %.1f %%, delay %d ticks",
-                                    found.gain(),
-                                    found.settings(),
-                                    found.r2(),
-                                    requireNonNullElse(found.noise(), 0.0) * 100,
-                                    found.delayTicks()));
-            return 0;
         }
     }
 }

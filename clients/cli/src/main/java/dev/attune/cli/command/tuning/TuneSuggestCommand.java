@@ -48,10 +48,7 @@ final class TuneSuggestCommand extends BaseCommand {
             description = "Release each policy as NAME.policy. If the config file lacks the tuned key, add the key.")
     boolean save;
 
-    @Option(
-            names = "--mode",
-            paramLabel = "MODE",
-            description = "shadow, recommend, approve or auto (default: recommend).")
+    @Option(names = "--mode", paramLabel = "MODE", description = "recommend, approve or auto (default: recommend).")
     String mode = "recommend";
 
     @Option(
@@ -69,8 +66,8 @@ final class TuneSuggestCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        if (!List.of("shadow", "recommend", "approve", "auto").contains(mode))
-            throw new IllegalArgumentException("--mode: " + mode + " (expected: shadow, recommend, approve or auto)");
+        if (!List.of("recommend", "approve", "auto").contains(mode))
+            throw new IllegalArgumentException("--mode: " + mode + " (expected: recommend, approve or auto)");
         String[] parts = which.parts();
         ApiClient client = context.client();
         LiveMetrics metrics = new LiveMetrics(client, parts[0], parts[1]);

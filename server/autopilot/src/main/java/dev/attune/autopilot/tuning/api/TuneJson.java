@@ -13,12 +13,10 @@ import dev.attune.api.tuning.DecisionResult;
 import dev.attune.api.tuning.OverrideEntry;
 import dev.attune.api.tuning.OverrideInfo;
 import dev.attune.api.tuning.PolicyInfo;
-import dev.attune.api.tuning.ProfileResponse;
 import dev.attune.autopilot.tuning.service.BacktestService;
 import dev.attune.autopilot.tuning.service.PolicyQueryService;
 import dev.attune.autopilot.tuning.state.AppPolicies;
 import dev.attune.autopilot.tuning.state.DecisionEntry;
-import dev.attune.autopilot.tuning.state.GainProfile;
 import dev.attune.autopilot.tuning.state.GoalTime;
 import dev.attune.autopilot.tuning.state.LoadedPolicy;
 import dev.attune.autopilot.tuning.state.PolicyId;
@@ -28,8 +26,6 @@ import dev.attune.signals.expression.Evaluation;
 import dev.attune.tuning.backtest.Backtest;
 import dev.attune.tuning.control.LearnedModel;
 import dev.attune.tuning.control.OperatingPoint;
-import dev.attune.tuning.decision.ClimbDecision;
-import dev.attune.tuning.decision.ClimbTick;
 import dev.attune.tuning.decision.RecordedDecision;
 import dev.attune.tuning.policy.TuningPolicy;
 import java.util.ArrayList;
@@ -37,7 +33,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Converts policies and decisions to API responses. */
@@ -72,7 +67,7 @@ final class TuneJson {
                         .range()
                         .map(range -> new PolicyInfo.Range(range.min(), range.max(), range.step(), word(range.scale())))
                         .orElse(null),
-                app.snapshot().killed(id, nowMillis),
+                app.describeOff(policy, nowMillis),
                 app.snapshot().pinned(id, policy.key(), nowMillis),
                 problem(app, policy),
                 app.snapshot().state(id).map(TuneJson::toState).orElse(NO_STATE));
@@ -80,14 +75,7 @@ final class TuneJson {
 
     /** Returns why the policy cannot be evaluated; empty if it can. */
     private static String problem(AppPolicies app, LoadedPolicy policy) {
-        if (app.view().present(policy.target()).isEmpty()) return "there is no file " + policy.target();
-        if (policy.climbs()) return "";
-        try {
-            policy.decider(app.snapshot().profile(policy.id()).orElse(null));
-            return "";
-        } catch (IllegalArgumentException e) {
-            return String.valueOf(e.getMessage());
-        }
+        return app.view().present(policy.target()).isEmpty() ? "there is no file " + policy.target() : "";
     }
 
     private static String method(LoadedPolicy policy) {
@@ -119,12 +107,7 @@ final class TuneJson {
                                 asked.approvers()),
                 moving == null
                         ? null
-                        : new PolicyInfo.Moving(
-                                moving.rollout(),
-                                moving.decision(),
-                                moving.from(),
-                                moving.to(),
-                                moving.trial() != null),
+                        : new PolicyInfo.Moving(moving.rollout(), moving.decision(), moving.from(), moving.to()),
                 verifying == null ? null : new PolicyInfo.Verifying(time(verifying.sinceMillis()), verifying.before()));
     }
 
@@ -160,11 +143,7 @@ final class TuneJson {
     static DecisionExplanation explained(PolicyId id, PolicyQueryService.Shown shown, @Nullable Boolean replays) {
         DecisionEntry entry = shown.entry();
         DecisionInfo info = decision(id, shown);
-        if (ClimbDecision.isClimbRecord(entry.recordBytes())) {
-            ClimbDecision climb = ClimbDecision.read(entry.recordBytes());
-            return new DecisionExplanation(
-                    info, entry.term(), replays, entry.record(), toReasoning(climb), toInputs(climb), null);
-        }
+        if (RecordedDecision.isOfHillClimbing(entry.recordBytes())) return summarize(info, entry);
         RecordedDecision recorded = RecordedDecision.read(entry.recordBytes());
         return new DecisionExplanation(
                 info,
@@ -178,6 +157,29 @@ final class TuneJson {
                         .orElse(null));
     }
 
+    /** Explains a stored hill climbing decision by its sentence, which has its measurements. */
+    private static DecisionExplanation summarize(DecisionInfo info, DecisionEntry entry) {
+        DecisionEntry.Said said = entry.said();
+        return new DecisionExplanation(
+                info,
+                entry.term(),
+                null,
+                entry.record(),
+                new DecisionExplanation.Reasoning(
+                        "r" + entry.source().release(),
+                        "unknown",
+                        said.sentence(),
+                        said.to(),
+                        "",
+                        "",
+                        1,
+                        "",
+                        "",
+                        List.of()),
+                new DecisionExplanation.Inputs(Map.of(), List.of()),
+                null);
+    }
+
     private static DecisionExplanation.Model toModel(LearnedModel model) {
         return new DecisionExplanation.Model(
                 model.elasticity(), toPoints(model.curve()), toPoints(model.observations()));
@@ -188,20 +190,6 @@ final class TuneJson {
                 .map(each ->
                         new DecisionExplanation.Point(each.value(), each.metric(), finiteOrNull(each.throughput())))
                 .toList();
-    }
-
-    private static DecisionExplanation.Reasoning toReasoning(ClimbDecision climb) {
-        return new DecisionExplanation.Reasoning(
-                climb.version(),
-                word(climb.tick().mode()),
-                climb.reason(),
-                climb.candidate().text(),
-                null,
-                null,
-                climb.tick().acknowledged(),
-                null,
-                climb.after().tripped(),
-                null);
     }
 
     private static DecisionExplanation.Reasoning toReasoning(RecordedDecision recorded) {
@@ -218,27 +206,12 @@ final class TuneJson {
                 recorded.guards().passed());
     }
 
-    private static DecisionExplanation.Inputs toInputs(ClimbDecision climb) {
-        ClimbTick.Measured measured = climb.tick().measured();
-        Map<String, @Nullable Object> evidence = new LinkedHashMap<>();
-        evidence.put("reward", finiteOrNull(measured.reward()));
-        evidence.put("difference", finiteOrNull(measured.difference()));
-        evidence.put("standardError", finiteOrNull(measured.standardError()));
-        evidence.put("windows", measured.windows());
-        evidence.put("load", finiteOrNull(measured.load()));
-        evidence.put("candidateLoad", finiteOrNull(measured.candidateLoad()));
-        evidence.put("trying", climb.tick().trial().trying());
-        evidence.put("instances", climb.tick().trial().instances());
-        evidence.put("regretToday", finiteOrNull(climb.after().search().regret()));
-        return new DecisionExplanation.Inputs(evidence, null, measured.missing());
-    }
-
     private static DecisionExplanation.Inputs toInputs(RecordedDecision recorded) {
         Map<String, @Nullable Object> evidence = new LinkedHashMap<>();
         recorded.proposal().evidence().forEach((name, value) -> evidence.put(name, finiteOrNull(value)));
         List<DecisionExplanation.Signal> signals = new ArrayList<>();
         recorded.tick().signals().forEach((name, value) -> signals.add(toSignal(name, value)));
-        return new DecisionExplanation.Inputs(evidence, signals, null);
+        return new DecisionExplanation.Inputs(evidence, signals);
     }
 
     private static DecisionExplanation.Signal toSignal(String name, Evaluation evaluation) {
@@ -261,26 +234,6 @@ final class TuneJson {
         return holds.entrySet().stream()
                 .map(each -> new OverrideEntry(hold(each.getValue()), each.getKey()))
                 .toList();
-    }
-
-    static ProfileResponse profile(BacktestService.Profiled result) {
-        GainProfile profile = result.gain();
-        if (profile == null) {
-            var knee = Objects.requireNonNull(result.knee());
-            return ProfileResponse.ofKnee(knee.met(), knee.missed());
-        }
-        DecisionEntry.Measured model = profile.model();
-        return new ProfileResponse(
-                model.gain(),
-                model.error(),
-                model.noise(),
-                model.delayTicks(),
-                profile.settings(),
-                profile.r2(),
-                profile.spearman(),
-                profile.by(),
-                time(profile.atMillis()),
-                null);
     }
 
     static BacktestResponse.Report tried(BacktestService.Tried tried) {

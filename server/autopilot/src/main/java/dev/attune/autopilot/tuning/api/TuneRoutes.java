@@ -10,8 +10,6 @@ import dev.attune.api.tuning.KeyTimeline;
 import dev.attune.api.tuning.OverrideInfo;
 import dev.attune.api.tuning.PolicyInfo;
 import dev.attune.api.tuning.PolicyList;
-import dev.attune.api.tuning.ProfileRequest;
-import dev.attune.api.tuning.ProfileResponse;
 import dev.attune.autopilot.tuning.service.BacktestService;
 import dev.attune.autopilot.tuning.service.DecisionService;
 import dev.attune.autopilot.tuning.service.OverrideService;
@@ -134,20 +132,7 @@ public final class TuneRoutes implements Routes {
                 .needs(Verb.RELEASE)
                 .returns(204)
                 .summary("Lets a policy go on, and trusts it again when it was tripped."));
-        table.add(
-                Route.post(POLICY + "/profile", Permission.PUBLISH, "profilePolicy", request -> {
-                            BacktestService.Profiled profile = backtests.profile(
-                                    request.principal(),
-                                    policy(request),
-                                    ProfileRequestReader.read(request, clock.millis()));
-                            return Reply.json(200, TuneJson.profile(profile));
-                        })
-                        .needs(Verb.RELEASE)
-                        .body(64 << 10)
-                        .accepts(ProfileRequest.class)
-                        .returns(200, ProfileResponse.class)
-                        .summary(
-                                "Measures how the metric depends on the key, from the trials in the body or else from the key's past values."));
+
         table.add(
                 Route.post(APPLICATION + "/backtest", Permission.READ, "backtestPolicies", this::backtest)
                         .needs(Verb.READ)

@@ -24,7 +24,6 @@ import dev.attune.services.policies.PolicyCache;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.signals.expression.Evaluation;
 import dev.attune.signals.expression.Expression;
-import dev.attune.tuning.decision.ClimbDecision;
 import dev.attune.tuning.decision.RecordedDecision;
 import dev.attune.tuning.policy.Method;
 import dev.attune.tuning.policy.PresetExpander;
@@ -87,8 +86,7 @@ public final class PolicyDescriptionService {
 
     private static double readMeasurement(DecisionEntry entry) {
         Bytes record = entry.recordBytes();
-        if (ClimbDecision.isClimbRecord(record))
-            return ClimbDecision.read(record).tick().measured().reward();
+        if (RecordedDecision.isOfHillClimbing(record)) return Double.NaN;
         Map<String, Evaluation> signals = RecordedDecision.read(record).tick().signals();
         Evaluation main = signals.get(signals.containsKey("when") ? "when" : "metric");
         return main == null ? Double.NaN : main.value();
@@ -113,6 +111,6 @@ public final class PolicyDescriptionService {
         if (policy.method() instanceof Method.ByGoal goal) return goal.metric();
         return policy.method() instanceof Method.ByThreshold threshold
                 ? threshold.when()
-                : policy.byClimb().maximize();
+                : ((Method.ByClimb) policy.method()).maximize();
     }
 }

@@ -53,11 +53,11 @@ final class DecisionLog {
     }
 
     /** Creates the entry of the next decision, without an effect yet. */
-    DecisionEntry entry(long nowMillis, DecisionEntry.@Nullable Measured model, DecisionEntry.Said said, Bytes record) {
+    DecisionEntry entry(long nowMillis, DecisionEntry.Said said, Bytes record) {
         return new DecisionEntry(
                 at.state().number() + 1,
                 nowMillis,
-                at.policy().source(model),
+                at.policy().source(),
                 said,
                 DecisionEntry.Effect.NOTHING,
                 leadership.term(),
@@ -133,8 +133,7 @@ final class DecisionLog {
         DecisionEntry.Said said = entry.said();
         boolean over = open != null
                 && (open.untilMillis() <= entry.atMillis() || !open.from().equals(said.from()));
-        // For hill climbing, any other decision makes the requested trial obsolete.
-        if (over || (next.climbs() && !asks)) open = null;
+        if (over) open = null;
         if (!asks || (open != null && open.to().equals(said.to()))) return open;
         return new PolicyState.Asked(
                 entry.number(), said.from(), said.to(), entry.atMillis() + APPROVAL_TIMEOUT_MILLIS, List.of());

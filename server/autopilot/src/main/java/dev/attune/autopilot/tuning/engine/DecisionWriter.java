@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the decisions of a policy. The record, the change and the policy's state are written in one transaction. It
@@ -58,16 +57,10 @@ final class DecisionWriter {
     /**
      * A tick that is due.
      *
-     * @param model the profiled model; null without a profile
      * @param file the file that contains the key
      * @param handPin the pin to create if a user has changed the key
      */
-    record DueTick(
-            Decider decider,
-            DecisionEntry.@Nullable Measured model,
-            TargetFile file,
-            Tick tick,
-            Optional<ManualOverride> handPin) {
+    record DueTick(Decider decider, TargetFile file, Tick tick, Optional<ManualOverride> handPin) {
         Decision decide(Memory memory) {
             return decider.decide(tick, memory);
         }
@@ -82,16 +75,16 @@ final class DecisionWriter {
                     tick.acknowledged(),
                     tick.signals(),
                     changed.apply(tick.facts()));
-            return new DueTick(decider, model, file, now, handPin);
+            return new DueTick(decider, file, now, handPin);
         }
     }
 
     /**
      * Makes a decision and commits it.
      *
-     * @param owner returns the policy that takes precedence for the key; empty for none
+     * @param owner the policy that takes precedence for the key; empty for none
      */
-    void decide(DueTick due, Memory memory, Function<Decision, String> owner) {
+    void decide(DueTick due, Memory memory, String owner) {
         Decision first = due.decide(memory);
         RefusalReason refusal = first.guards().refusal();
         String wanted = !first.proposal().change()
@@ -99,14 +92,11 @@ final class DecisionWriter {
                 : refusal == null
                         ? first.guards().to().text()
                         : first.proposal().to().text();
-        if (first.proposal().change() && refusal == null) {
-            String owned = owner.apply(first);
-            if (!owned.isEmpty()) {
-                DueTick other = due.withFacts(facts -> facts.withConcurrentChanges(
-                        facts.busy(), owned, facts.changesInFlight(), facts.changesInFlightCluster()));
-                record(other, other.decide(memory), wanted);
-                return;
-            }
+        if (first.proposal().change() && refusal == null && !owner.isEmpty()) {
+            DueTick other = due.withFacts(facts -> facts.withConcurrentChanges(
+                    facts.busy(), owner, facts.changesInFlight(), facts.changesInFlightCluster()));
+            record(other, other.decide(memory), wanted);
+            return;
         }
 
         if (!first.applies()) {
@@ -151,7 +141,7 @@ final class DecisionWriter {
                 new KeyChange(List.of(entry.number()), due.file(), said.key(), said.from(), said.to(), said.sentence());
         boolean urgent = decision.proposal().urgent();
         PolicyState next = at.state().decided(entry, decision.after(), wanted);
-        changes.apply(change, urgent, next, (transaction, effect) -> {
+        changes.apply(change, next, (transaction, effect) -> {
             log.add(transaction, entry.with(effect));
             noteCheckedMove(transaction, decision);
             if (at.policy()
@@ -198,7 +188,7 @@ final class DecisionWriter {
                 decision.measuresGoal()
                         ? health.plusGoalTime(due.tick().elapsedMillis(), decision.meetsGoal())
                         : health);
-        return log.entry(due.tick().nowMillis(), due.model(), said, decision.encodeBody())
+        return log.entry(due.tick().nowMillis(), said, decision.encodeBody())
                 .withGoalStates(decision.encodeGoalStates());
     }
 
@@ -288,30 +278,24 @@ final class DecisionWriter {
                 services.reads().one(RolloutKeys.record(at.view().environment(), moving.rollout()), ReadLevel.STALE);
         Optional<RolloutEnd> end = RolloutEnd.of(
                 found.map(KeyValue::value).map(RolloutRecordCodec::decodeRecord).orElse(null));
-        if (end.isEmpty()) return;
-        if (!HoldOut.asked(at.policy())) {
-            settled(moving, end.get(), null, now);
-            return;
-        }
-        settled(moving, end.get(), HoldOut.shown(services.reads(), at.policy(), moving), now);
+        end.ifPresent(each -> settled(moving, each, now));
     }
 
-    private void settled(PolicyState.Moving moving, RolloutEnd end, HoldOut.@Nullable Shown shown, long now) {
+    private void settled(PolicyState.Moving moving, RolloutEnd end, long now) {
         PolicyState next = at.state().moving(null);
         if (end.committed()) {
             next = next.expecting(moving.to())
                     .changed(at.key(), moving.from(), moving.to(), now)
-                    .trip(at.notInEffect());
-            if (shown == null || shown.known()) next = next.withLastGood(moving.to());
+                    .trip(at.notInEffect())
+                    .withLastGood(moving.to());
         } else if (end.gaveWay()) {
             next = next.changed(at.key(), moving.to(), moving.from(), now);
         } else {
-            next = next.rolledBack(at.key(), Setting.of(moving.to()), Setting.of(moving.from()), now)
+            next = next.rolledBack(Setting.of(moving.to()), Setting.of(moving.from()), now)
                     .changed(at.key(), moving.to(), moving.from(), now);
             services.metrics().reverted(at.policy().id());
         }
-        String sentence = "Rollout " + moving.rollout() + " ended: " + end.words()
-                + (shown == null ? "" : "; " + shown.words()) + ".";
+        String sentence = "Rollout " + moving.rollout() + " ended: " + end.words() + ".";
         OutcomeEntry.What what = end.committed() ? OutcomeEntry.What.KEPT : OutcomeEntry.What.REVERTED;
         end(List.of(moving.decision()), end.gaveWay() ? OutcomeEntry.What.OVERTAKEN : what, sentence, next);
     }

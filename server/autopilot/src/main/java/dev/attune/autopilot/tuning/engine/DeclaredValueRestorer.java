@@ -14,7 +14,6 @@ import dev.attune.autopilot.tuning.state.TransactionBuilder;
 import dev.attune.autopilot.tuning.state.TuneKeys;
 import dev.attune.autopilot.tuning.state.TuningSnapshot;
 import dev.attune.config.release.ReleaseMetadata;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.TuningRecord;
@@ -55,13 +54,13 @@ final class DeclaredValueRestorer {
 
     /** Returns the policies that may have left a tuned value behind. */
     List<PolicyId> listStopped() {
-        if (!view.level().enables(Behavior.STOPPED_POLICIES_RESTORE)
-                || !view.frozen(now).isEmpty()) return List.of();
+        if (!view.frozen(now).isEmpty()) return List.of();
         return snapshot.states().entrySet().stream()
                 .filter(each -> each.getKey().environment().equals(view.environment())
                         && each.getKey().application().equals(view.application()))
                 .filter(each -> !each.getValue().climbs() && each.getValue().moving() == null)
                 .map(Map.Entry::getKey)
+                .filter(id -> app.find(id.name()).map(app::canRun).orElse(true))
                 .filter(id -> !describeStop(id).isEmpty())
                 .toList();
     }

@@ -8,18 +8,14 @@ import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.TargetFile;
 import dev.attune.autopilot.tuning.state.TuningSnapshot;
-import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.model.config.ReleaseKind;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.ManualValue;
 import dev.attune.services.policies.ManualOverride;
 import dev.attune.tuning.control.Setting;
-import dev.attune.tuning.control.ValueRange;
 import dev.attune.tuning.decision.Claim;
 import dev.attune.tuning.decision.Mode;
 import dev.attune.tuning.decision.Outcome;
 import dev.attune.tuning.guard.GuardFacts;
-import dev.attune.tuning.policy.Action;
 import dev.attune.tuning.policy.TuningPolicy;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +42,11 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
                 at,
                 nowMillis,
                 at.emergencyValue(nowMillis).filter(off -> !off.sameAs(current)).isPresent(),
-                at.urgentValue().filter(off -> !off.sameAs(current)).isPresent());
+                at.policy()
+                        .spec()
+                        .offValue()
+                        .filter(off -> !off.sameAs(current))
+                        .isPresent());
     }
 
     /** Returns whether the current tick has no decision yet. */
@@ -62,7 +62,6 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
 
     /** Returns the effective mode. In an environment that requires approvals, automatic changes need them too. */
     Mode mode() {
-        if (at.app().awaitsLevel(at.policy())) return Mode.RECOMMEND;
         Mode mode = at.policy().spec().mode();
         return mode == Mode.AUTO && !emergency && at.view().rules().approvals() > 0 ? Mode.APPROVE : mode;
     }
@@ -79,9 +78,8 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
      * Returns the inputs of the safety checks, except for the owner of the key.
      *
      * @param handPin the pin to create if a user has changed a key
-     * @param rollout the policy's own rollout; 0 for none
      */
-    GuardFacts facts(Optional<ManualOverride> handPin, GuardFacts.Binding binding, long rollout) {
+    GuardFacts facts(Optional<ManualOverride> handPin, GuardFacts.Binding binding) {
         TuningSnapshot snapshot = at.snapshot();
         AppView view = at.view();
         LoadedPolicy policy = at.policy();
@@ -99,8 +97,8 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
             if (other.application().equals(view.application())) inFlight++;
         }
         boolean full = inEnvironment >= view.rules().tuning().changesInProgress();
-        String busy = urgent ? "" : services.describeLock(at, rollout);
-        if (busy.isEmpty() && !urgent && rollout == 0) busy = new DecreaseCheck(services, at, nowMillis).describeWait();
+        String busy = urgent ? "" : services.describeLock(at);
+        if (busy.isEmpty() && !urgent) busy = new DecreaseCheck(services, at, nowMillis).describeWait();
         return GuardFacts.none(nowMillis)
                 .withOverrides(snapshot.killed(policy.id(), nowMillis), pinned, frozen)
                 .binding(binding)
@@ -108,18 +106,13 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
                 .budgets(at.applicationBudget(nowMillis), at.environmentBudget(nowMillis));
     }
 
-    /** Describes the pin on one of the policy's keys; empty if there is none. */
-    String pinned() {
-        for (String each : at.policy().spec().keys()) {
-            String pinned = at.snapshot().pinned(at.policy().id(), each, nowMillis);
-            if (!pinned.isEmpty()) return pinned;
-        }
-        return "";
+    /** Describes the pin on the policy's key; empty if there is none. */
+    private String pinned() {
+        return at.snapshot().pinned(at.policy().id(), at.key(), nowMillis);
     }
 
     /** Returns a pin if a user has overridden a key that a policy tunes. It never replaces a pin that a user has set. */
-    Optional<ManualOverride> handPin(TargetFile target, String key, boolean moved) {
-        if (!moved || (target.kind() == ReleaseKind.TUNING && !continuesTuning())) return Optional.empty();
+    Optional<ManualOverride> handPin(TargetFile target, String key) {
         Optional<ManualOverride> pin = at.snapshot().findPin(at.policy().id(), key, nowMillis);
         if (pin.isPresent() && !pin.get().followsWrite()) return Optional.empty();
         return target.setting(key)
@@ -131,8 +124,7 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
     /** Returns a pin if a user has set the key to the value that it had. That may make no release, so the author is unknown. */
     Optional<ManualOverride> pinUnchanged(TargetFile target, Setting current) {
         String key = at.policy().key();
-        boolean isSet = continuesTuning()
-                && at.urgentValue().isEmpty()
+        boolean isSet = at.policy().spec().offValue().isEmpty()
                 && pinned().isEmpty()
                 && ManualValue.suspendsTuning(services.reads(), target.file(), key, current.text(), nowMillis)
                 && DeclaredValues.findDeclared(services.reads(), target.file(), key, current.text())
@@ -145,32 +137,23 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
                 .holding(target.file(), value.text());
     }
 
-    boolean continuesTuning() {
-        return at.view().level().enables(CompatibilityLevel.Behavior.TUNING_CONTINUES);
-    }
-
     /** Returns the policy that takes precedence over this one's proposal for a key; empty if there is none. */
-    String owner(String key, String wish) {
+    String owner(String key) {
         LoadedPolicy policy = at.policy();
         List<Claim> others = new ArrayList<>();
         for (LoadedPolicy each : at.app().tuning()) {
             boolean same =
                     each.target().equals(policy.target()) && each.spec().keys().contains(key);
             if (!same || each.id().equals(policy.id())) continue;
-            others.add(claim(
-                    each, at.snapshot().state(each.id()).map(PolicyState::wish).orElse("")));
+            others.add(claim(each));
         }
-        ValueRange.Relief relief =
-                policy.spec().action().range().map(ValueRange::relief).orElse(ValueRange.Relief.NONE);
-        return claim(policy, wish).findConflict(others, relief);
+        return claim(policy).findConflict(others);
     }
 
-    private static Claim claim(LoadedPolicy of, String wish) {
+    private static Claim claim(LoadedPolicy of) {
         return new Claim(
                 of.id().name(),
                 of.spec().mode().compareTo(Mode.APPROVE) >= 0,
-                of.spec().action().priority(),
-                of.spec().action().combine() == Action.Combine.SAFEST,
-                Setting.of(wish));
+                of.spec().action().priority());
     }
 }

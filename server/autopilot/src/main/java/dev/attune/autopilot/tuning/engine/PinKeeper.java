@@ -7,7 +7,6 @@ import dev.attune.autopilot.tuning.state.TargetFile;
 import dev.attune.autopilot.tuning.state.TransactionBuilder;
 import dev.attune.autopilot.tuning.state.TuneKeys;
 import dev.attune.config.release.RolloutLock;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
@@ -17,7 +16,7 @@ import dev.attune.services.policies.ManualOverride;
 import dev.attune.tuning.control.Setting;
 import java.util.Optional;
 
-/** Ends the pins whose values have been replaced. From level 6 on, it also gives a pin without a value the current one. Runs on the leader; blocks. */
+/** Ends the pins whose values have been replaced, and gives a pin without a value the current one. Runs on the leader; blocks. */
 record PinKeeper(TuningServices services, LeaderTerm leadership, AppPolicies app) {
     /** Returns whether a pin was changed, which outdates the snapshot. */
     boolean update() {
@@ -41,7 +40,6 @@ record PinKeeper(TuningServices services, LeaderTerm leadership, AppPolicies app
                 .when(leadership.fence())
                 .when(app.snapshot().unchanged(stored));
         if (pin.pinned() == null) {
-            if (!app.view().level().enables(Behavior.PINS_HOLD_VALUES)) return false;
             transaction.put(stored, pin.holding(file, value).encode());
         } else {
             if (!pin.pinned().isIn(file) || holds(pin, file, key, value)) return false;

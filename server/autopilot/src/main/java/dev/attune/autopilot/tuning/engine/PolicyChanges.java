@@ -29,7 +29,6 @@ import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.rollouts.RolloutRequest;
 import dev.attune.tuning.control.Setting;
-import dev.attune.tuning.decision.ClimbTick;
 import dev.attune.tuning.policy.Action;
 import java.util.List;
 import java.util.Set;
@@ -38,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes a policy's keys on behalf of the policy or a user: immediately, by a rollout, as a trial, or as a rollback.
+ * Changes a policy's keys on behalf of the policy or a user: immediately, by a rollout, or as a rollback.
  * Each change is one transaction. It is conditional on what was read, and includes the policy's next state and the
  * caller's records. Fails with {@code CONFLICT} if the policy's state changed concurrently.
  */
@@ -78,15 +77,14 @@ public final class PolicyChanges {
     /**
      * Applies a change to all instances with the policy's strategy.
      *
-     * @param urgent whether the change is urgent, which skips the holdout
      * @param next the policy's next state, not including this change
      */
-    public DecisionEntry.Effect apply(KeyChange change, boolean urgent, PolicyState next, Recording record) {
-        boolean atOnce = at.strategy() == Action.Strategy.IMMEDIATE && !HoldOut.applies(at.policy(), at.view(), urgent);
+    public DecisionEntry.Effect apply(KeyChange change, PolicyState next, Recording record) {
+        boolean atOnce = at.strategy() == Action.Strategy.IMMEDIATE;
         atOnce |= turnsFlagOff(change) && at.view().lockedBy(change.file().file()) != 0;
         // Only a direct write passes the gate, which admits no other value than the one for an emergency.
         if (!atOnce && (leadership == null || at.emergencyValue(now).isEmpty()))
-            return rollOut(RolloutRequests.forAll(at, change.message()), change, null, next, record);
+            return rollOut(RolloutRequests.forAll(at, change.message()), change, next, record);
         // In an environment that requires approvals, an unapproved change is refused.
         PlannedWrites planned = plan(change, leadership == null ? Clearance.FULL : Clearance.ROLLOUT);
         PolicyState.Verifying watched = next.verifying() == null
@@ -100,12 +98,6 @@ public final class PolicyChanges {
         return release(planned, change, next.verifying(watched), record);
     }
 
-    /** Releases a change to a trial group, until the policy ends the trial. */
-    public DecisionEntry.Effect tryOut(KeyChange change, ClimbTick.Trial trial, PolicyState next, Recording record) {
-        RolloutRequest request = RolloutRequests.trial(at, trial, change.message());
-        return rollOut(request, change, at.policy().version(), next, record);
-    }
-
     /** Rolls a change back on all instances, and temporarily blocks its value. */
     public DecisionEntry.Effect revert(KeyChange back) {
         return revert(back, "");
@@ -115,7 +107,7 @@ public final class PolicyChanges {
     DecisionEntry.Effect revert(KeyChange back, String stop) {
         PolicyState next = at.state()
                 .trip(stop)
-                .rolledBack(back.key(), Setting.of(back.from()), Setting.of(back.to()), now)
+                .rolledBack(Setting.of(back.from()), Setting.of(back.to()), now)
                 .verifying(null);
         return release(plan(back, Clearance.FULL), back, next, (transaction, effect) -> {
             audit(transaction, "tune.revert", back.key(), back.reason());
@@ -141,7 +133,11 @@ public final class PolicyChanges {
 
     private boolean turnsFlagOff(KeyChange change) {
         return leadership != null
-                && at.urgentValue().filter(Setting.of(change.to())::sameAs).isPresent();
+                && at.policy()
+                        .spec()
+                        .offValue()
+                        .filter(Setting.of(change.to())::sameAs)
+                        .isPresent();
     }
 
     private DecisionEntry.Effect release(PlannedWrites plan, KeyChange change, PolicyState next, Recording record) {
@@ -162,12 +158,11 @@ public final class PolicyChanges {
                 services.reads(), change.file().file(), change.file().release(), change.key(), change.from(), outcomes);
     }
 
-    private DecisionEntry.Effect rollOut(
-            RolloutRequest request, KeyChange change, @Nullable String trial, PolicyState next, Recording record) {
+    private DecisionEntry.Effect rollOut(RolloutRequest request, KeyChange change, PolicyState next, Recording record) {
         Operation declared = rememberDeclared(change, List.of(change.from(), change.to()));
         RolloutRequest.Load load = new RolloutRequest.Load(List.of(change.item()), "", number -> {
             PolicyState moving =
-                    next.moving(new PolicyState.Moving(number, change.decision(), change.from(), change.to(), trial));
+                    next.moving(new PolicyState.Moving(number, change.decision(), change.from(), change.to(), null));
             TransactionBuilder transaction = begin(change, moving).write(declared);
             record.add(transaction, new DecisionEntry.Effect(0, number));
             return new TxnAttachments(transaction.compares(), transaction.writes());

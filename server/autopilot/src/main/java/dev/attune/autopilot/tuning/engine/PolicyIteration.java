@@ -1,7 +1,6 @@
 package dev.attune.autopilot.tuning.engine;
 
 import dev.attune.autopilot.tuning.state.AppPolicies;
-import dev.attune.autopilot.tuning.state.DecisionEntry;
 import dev.attune.autopilot.tuning.state.LeaderTerm;
 import dev.attune.autopilot.tuning.state.LoadedPolicy;
 import dev.attune.autopilot.tuning.state.PolicyContext;
@@ -17,7 +16,6 @@ import dev.attune.signals.expression.Facts;
 import dev.attune.signals.series.SignalQuery;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.control.ThresholdController;
-import dev.attune.tuning.decision.Decider;
 import dev.attune.tuning.decision.Memory;
 import dev.attune.tuning.decision.OnMissing;
 import dev.attune.tuning.decision.Tick;
@@ -28,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One iteration of a goal or threshold policy. It records a rollout that has ended, concludes the verification of a
+ * One iteration of a policy. It records a rollout that has ended, concludes the verification of a
  * change, or makes a decision if a tick is due. It does at most one of these, each in one transaction that is
  * conditional on its inputs.
  */
@@ -76,14 +74,6 @@ final class PolicyIteration {
         Optional<Setting> current = found.flatMap(file -> file.setting(policy.key()));
         if (current.isEmpty()) return;
         TargetFile file = found.get();
-        DecisionEntry.Measured model = at.snapshot().profile(policy.id()).orElse(null);
-        Decider decider;
-        try {
-            decider = policy.decider(model);
-        } catch (IllegalArgumentException e) {
-            // The policy cannot be evaluated. Its status shows the reason.
-            return;
-        }
         Memory memory = recall(file, current.get());
         if (isNewlyDeclared(file, current.get()) || isAdopted(memory, current.get())) {
             writer.startFrom(current.get().text(), file);
@@ -100,10 +90,9 @@ final class PolicyIteration {
         }
         Tick tick = tick(file, current.get(), addDeclared(seen.inputs, file, current.get()));
         writer.decide(
-                new DecisionWriter.DueTick(decider, model, file, tick, handPin(file, current.get())),
+                new DecisionWriter.DueTick(policy.decider(), file, tick, handPin(file, current.get())),
                 memory,
-                decision ->
-                        guardInputs.owner(policy.key(), decision.guards().to().text()));
+                guardInputs.owner(policy.key()));
     }
 
     /** Returns the policy's memory with the value that is declared now. An incident of a version that recorded none keeps its own. */
@@ -142,7 +131,6 @@ final class PolicyIteration {
         Setting declared = findDeclared(file, current);
         // A new leader lacks metrics although they have not stopped.
         boolean returns = policy.spec().rhythm().onMissing().action() == OnMissing.Action.DECLARED
-                && guardInputs.continuesTuning()
                 && guardInputs.describeWarmUp().isEmpty();
         return (returns ? inputs.withFallback(declared) : inputs).withDeclared(declared);
     }
@@ -216,14 +204,14 @@ final class PolicyIteration {
                 guardInputs.forValue(current).mode(),
                 current,
                 Setting.of(good),
-                at.urgentValue().isPresent() ? 1 : at.view().acknowledged(policy.target(), target.release()),
+                policy.spec().offValue().isPresent() ? 1 : at.view().acknowledged(policy.target(), target.release()),
                 inputs.signals(),
-                guardInputs.forValue(current).facts(handPin(target, current), inputs.binding(), 0));
+                guardInputs.forValue(current).facts(handPin(target, current), inputs.binding()));
     }
 
     private Optional<ManualOverride> handPin(TargetFile target, Setting current) {
         return wasMoved(current)
-                ? guardInputs.handPin(target, policy.key(), true)
+                ? guardInputs.handPin(target, policy.key())
                 : guardInputs.pinUnchanged(target, current);
     }
 
@@ -237,6 +225,6 @@ final class PolicyIteration {
         String expected = at.state().expected();
         return !expected.isEmpty()
                 && !expected.equals(current.text())
-                && at.urgentValue().isEmpty();
+                && policy.spec().offValue().isEmpty();
     }
 }

@@ -82,7 +82,7 @@ public final class TuningHost {
                 AppPolicies app = AppPolicies.read(
                         services.reads(), services.instances(), services.cachedPolicies(), snapshot, each);
                 for (LoadedPolicy policy : app.tuning())
-                    if (policy.spec().mode() != Mode.OFF)
+                    if (policy.spec().mode() != Mode.OFF && app.canRun(policy))
                         snapshot.state(policy.id()).ifPresent(state -> running.put(policy.id(), state));
                 application(leadership, app);
             } catch (RuntimeException failure) {
@@ -105,13 +105,9 @@ public final class TuningHost {
                 logFailure(each.toString(), failure);
             }
         for (LoadedPolicy each : app.tuning())
-            if (!retryMillis.containsKey(each.id()))
+            if (app.canRun(each) && !retryMillis.containsKey(each.id()))
                 try {
-                    if (each.climbs()) {
-                        new ClimbIteration(services, leadership, app, each).run();
-                    } else {
-                        new PolicyIteration(services, leadership, app, each, canaries).run();
-                    }
+                    new PolicyIteration(services, leadership, app, each, canaries).run();
                 } catch (RuntimeException failure) {
                     if (QueryTimeout.needsBackoff(failure))
                         retryMillis.put(each.id(), services.clock().millis() + QueryTimeout.BACKOFF_MILLIS);
@@ -119,7 +115,7 @@ public final class TuningHost {
                 }
     }
 
-    /** Cleans up after policies that were deleted or have stopped climbing. */
+    /** Cleans up after policies that were deleted or cannot run. */
     private void orphans(LeaderTerm leadership, AppPolicies app) {
 
         boolean crowded = app.snapshot().hasTooManyStates() && app.isComplete();
@@ -130,10 +126,9 @@ public final class TuningHost {
                     && id.application().equals(app.view().application());
             if (here && crowded && moving == null && app.find(id.name()).isEmpty())
                 forget(leadership, app.snapshot(), id);
-            if (!here || moving == null || moving.trial() == null) continue;
-            if (app.find(id.name()).filter(LoadedPolicy::climbs).isPresent()) continue;
+            if (!here) continue;
             try {
-                ClimbIteration.abortOrphanedTrial(services, leadership, app.snapshot(), id);
+                new UnfinishedChanges(services, leadership, app).close(id, each.getValue());
             } catch (RuntimeException failure) {
                 logFailure(id.toString(), failure);
             }

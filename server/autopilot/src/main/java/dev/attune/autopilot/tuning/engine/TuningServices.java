@@ -36,13 +36,11 @@ public record TuningServices(
         return view.lockedBy(file) == 0 ? 0 : new BatchQueries(pipeline).findHolder(file, key);
     }
 
-    /** Returns which rollout other than {@code own} a policy must wait for; empty if none. A change in stages needs the whole file. */
-    public String describeLock(PolicyContext at, long own) {
+    /** Returns which rollout a policy must wait for; empty if none. A change in stages needs the whole file. */
+    public String describeLock(PolicyContext at) {
         LoadedPolicy policy = at.policy();
-        boolean staged = policy.climbs()
-                || at.strategy() == Action.Strategy.PROGRESSIVE
-                || HoldOut.applies(policy, at.view(), false);
+        boolean staged = at.strategy() == Action.Strategy.PROGRESSIVE;
         long rollout = staged ? at.view().lockedBy(policy.target()) : findHolder(at.view(), policy.target(), at.key());
-        return rollout == 0 || rollout == own ? "" : "rollout " + rollout + " moves " + policy.target();
+        return rollout == 0 ? "" : "rollout " + rollout + " moves " + policy.target();
     }
 }

@@ -6,7 +6,6 @@ import dev.attune.autopilot.tuning.engine.PolicyChanges;
 import dev.attune.autopilot.tuning.engine.TuningServices;
 import dev.attune.autopilot.tuning.state.DecisionEntry;
 import dev.attune.autopilot.tuning.state.KeyChange;
-import dev.attune.autopilot.tuning.state.LoadedPolicy;
 import dev.attune.autopilot.tuning.state.OutcomeEntry;
 import dev.attune.autopilot.tuning.state.PolicyContext;
 import dev.attune.autopilot.tuning.state.PolicyId;
@@ -18,7 +17,6 @@ import dev.attune.model.CallerNames;
 import dev.attune.model.ErrorCode;
 import dev.attune.rollout.coordinate.RolloutControl;
 import dev.attune.tuning.control.Setting;
-import dev.attune.tuning.decision.ClimbDecision;
 import dev.attune.tuning.decision.Decider;
 import dev.attune.tuning.decision.Memory;
 import dev.attune.tuning.decision.RecordedDecision;
@@ -82,36 +80,30 @@ public final class DecisionService {
             changes.audit(transaction, "tune.approve", key, why);
             changes.note(transaction, change.decisions(), OutcomeEntry.What.APPROVED, why, effect.release());
         };
-        if (at.policy().climbs()) {
-            ClimbDecision recorded = ClimbDecision.read(entry.recordBytes());
-            requireSame(at.policy(), recorded.version());
-            PolicyState next = at.state().withMemory(recorded.after().trying(now()));
-            // The approval also covers the release to all instances if the trial wins.
-            return changes.tryOut(change, recorded.tick().trial(), next, record);
-        }
+
+        if (RecordedDecision.isOfHillClimbing(entry.recordBytes())) throw changedSince();
         RecordedDecision recorded = RecordedDecision.read(entry.recordBytes());
-        requireSame(at.policy(), recorded.version());
-        Decider decider = at.policy().decider(entry.source().model());
+        if (!recorded.version().equals(at.policy().version())) throw changedSince();
+        Decider decider = at.policy().decider();
         Memory memory = decider.afterApproval(recorded, at.state().remembered(), now());
-        return changes.apply(change, recorded.proposal().urgent(), at.state().withMemory(memory), record);
+        return changes.apply(change, at.state().withMemory(memory), record);
     }
 
-    private static void requireSame(LoadedPolicy policy, String version) {
-        if (!version.equals(policy.version()))
-            throw new AttuneException(
-                    ErrorCode.FAILED_PRECONDITION,
-                    "The policy was changed since (expected: wait for what it asks for now).");
+    private static AttuneException changedSince() {
+        return new AttuneException(
+                ErrorCode.FAILED_PRECONDITION,
+                "The policy was changed since (expected: wait for what it asks for now).");
     }
 
     /** Throws if a kill switch, pin, freeze, rollout or changed value forbids the change. Approval overrides none. */
     private void requireFree(PolicyContext at, TargetFile file, String key, String from) {
         long now = now();
         PolicyId id = at.policy().id();
-        require(at.snapshot().killed(id, now), "Automation is switched off: ");
+        require(at.app().describeOff(at.policy(), now), "Automation is switched off: ");
         require(at.snapshot().pinned(id, key, now), "The key is pinned: ");
         require(at.policy().spec().frozen(now), "Changes are frozen: ");
         require(at.view().frozen(now), "Changes are frozen: ");
-        require(services.describeLock(at, 0), "Another change is in progress: ");
+        require(services.describeLock(at), "Another change is in progress: ");
         requireValue(file, key, from, "");
     }
 
@@ -132,8 +124,7 @@ public final class DecisionService {
         PolicyContext at = views.one(caller, Verb.APPROVE, id);
         PolicyState.Asked asked = asked(at, number);
         // Blocks the value as if it had been tried, so that the next tick does not propose it again.
-        PolicyState blocked =
-                at.state().withBlockedValue(at.key(), Setting.of(asked.to()), Setting.of(asked.from()), now());
+        PolicyState blocked = at.state().withBlockedValue(Setting.of(asked.to()), Setting.of(asked.from()), now());
         String sentence = "Declined by " + who + (reason.isEmpty() ? "." : ": " + reason);
         PolicyChanges changes = PolicyChanges.by(who, services, at);
         TransactionBuilder transaction = changes.begin(blocked.asking(null));

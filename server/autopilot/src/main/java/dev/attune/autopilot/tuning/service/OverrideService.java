@@ -62,8 +62,13 @@ public final class OverrideService {
     /** Resumes a paused or tripped policy. */
     public void resume(Principal caller, PolicyId id) {
         PolicyContext at = views.one(caller, Verb.RELEASE, id);
+        String unsupported = at.policy().spec().unsupported();
+        if (!unsupported.isEmpty())
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION, "The policy cannot run until you change it: " + unsupported + ".");
         TransactionBuilder transaction = new TransactionBuilder()
                 .write(Operation.Delete.of(TuneKeys.pause(id)))
+                .write(Operation.Delete.of(TuneKeys.profile(id)))
                 .write(services.audit().record(caller.name(), "tune.resume", id.toString(), ""));
         if (!at.state().tripped().isEmpty()) {
             PolicyState next = at.state().resumed();

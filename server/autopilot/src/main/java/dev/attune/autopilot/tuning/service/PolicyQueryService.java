@@ -32,8 +32,6 @@ import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyCache;
 import dev.attune.services.policies.PolicySizeLimit;
-import dev.attune.tuning.decision.ClimbDecision;
-import dev.attune.tuning.decision.Decider;
 import dev.attune.tuning.decision.Memory;
 import dev.attune.tuning.decision.Outcome;
 import dev.attune.tuning.decision.Replay;
@@ -65,9 +63,8 @@ public final class PolicyQueryService {
     private static final int PAGE = 200;
     private static final int DECISIONS_BYTES_MAX = 16 << 20;
     private static final int VALUES_LENGTH_MAX = 4 << 20;
-    /** The outcomes of decisions that proposed nothing, or nothing new. */
-    private static final Set<String> QUIET =
-            Set.of(Outcome.NOTHING.name(), ClimbDecision.Step.WATCH.name(), ClimbDecision.Step.REST.name());
+    /** The outcomes of decisions that proposed nothing, or nothing new. The last two are those of stored hill climbing decisions. */
+    private static final Set<String> QUIET = Set.of(Outcome.NOTHING.name(), "WATCH", "REST");
 
     private final KeyspaceClient reads;
     private final InstanceReader instances;
@@ -123,7 +120,9 @@ public final class PolicyQueryService {
         caller.require(policy.file(), Verb.READ);
         caller.require(policy.target(), verb);
         int perHour = policy.spec().rhythm().changesPerHour();
-        PolicyState state = snapshot.state(id).orElseGet(() -> PolicyState.fresh(Memory.start(perHour, 0)));
+        PolicyState state = snapshot.state(id)
+                .map(each -> each.withoutClimb(perHour, each.atMillis()))
+                .orElseGet(() -> PolicyState.fresh(Memory.start(perHour, 0)));
         return new PolicyContext(app, policy, state);
     }
 
@@ -260,12 +259,9 @@ public final class PolicyQueryService {
             return LoadedPolicy.in(page, file).stream()
                     .filter(each -> each.id().equals(id))
                     .findFirst()
-                    .flatMap(each -> {
-                        if (each.climbs())
-                            return Optional.of(ClimbDecision.replays(each.climber(), entry.recordBytes()));
-                        Decider decider = each.decider(entry.source().model());
-                        return Replay.verify(decider, entry.recordBytes());
-                    });
+                    .filter(each -> each.spec().unsupported().isEmpty()
+                            && entry.source().model() == null)
+                    .flatMap(each -> Replay.verify(each.decider(), entry.recordBytes()));
         } catch (RuntimeException failure) {
             return Optional.empty();
         }

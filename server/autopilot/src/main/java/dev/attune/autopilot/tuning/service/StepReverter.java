@@ -45,7 +45,7 @@ public final class StepReverter implements TuningSteps {
             PolicyContext at = views.one(caller, id);
             long now = clock.millis();
             if (at.policy().spec().offValue().isPresent()
-                    || !at.snapshot().killed(id, now).isEmpty()
+                    || !at.app().describeOff(at.policy(), now).isEmpty()
                     || !at.snapshot().pinned(id, step.key(), now).isEmpty()) return false;
             for (PolicyQueryService.Shown each : views.decisions(id, 0, DECISIONS_MAX, false)) {
                 DecisionEntry entry = each.entry();

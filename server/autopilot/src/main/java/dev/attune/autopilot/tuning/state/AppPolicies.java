@@ -2,19 +2,19 @@ package dev.attune.autopilot.tuning.state;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.config.format.KeyPatterns;
 import dev.attune.config.release.Pointer;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyCache;
-import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.policies.PolicySizeLimit;
-import dev.attune.tuning.decision.Mode;
 import dev.attune.tuning.policy.Action;
+import dev.attune.tuning.policy.Method;
 import dev.attune.tuning.policy.Policy;
 import dev.attune.tuning.policy.RolloutPolicy;
+import dev.attune.tuning.policy.TuningPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,10 +61,7 @@ public record AppPolicies(
         for (LoadedPolicy each : LoadedPolicy.in(page, file)) {
             String name = each.id().name();
             for (String warning : each.spec().warnings()) problems.add(file + WARNING + name + ": " + warning);
-            if (awaitsLevel(each))
-                problems.add(
-                        file + WARNING + name
-                                + ": it only recommends, because a goal needs a gain or a profile at compatibility level 0; see attune cluster level");
+
             if (find(name).isEmpty()) tuning.add(each);
             else problems.add(file + ": another file has a policy " + name);
         }
@@ -90,8 +87,7 @@ public record AppPolicies(
                 view.pointers(),
                 other.view.rules(),
                 view.instances(),
-                view.unknown(),
-                view.level());
+                view.unknown());
         return new AppPolicies(snapshot, shared, tuning, all, problems);
     }
 
@@ -104,12 +100,23 @@ public record AppPolicies(
         return tuning.stream().filter(each -> each.id().name().equals(name)).findFirst();
     }
 
-    /** Returns whether a policy that says it acts must not do so at the cluster's compatibility level. */
-    public boolean awaitsLevel(LoadedPolicy policy) {
-        return !view.level().enables(Behavior.GOALS_NEED_NO_GAIN)
-                && policy.spec().mode().compareTo(Mode.APPROVE) >= 0
-                && policy.spec().isGoalWithoutGain()
-                && snapshot.profile(policy.id()).isEmpty();
+    /** Returns why a stored policy is paused until somebody changes or resumes it; empty unless it uses a removed feature. */
+    public String describeUnsupported(LoadedPolicy policy) {
+        TuningPolicy spec = policy.spec();
+        boolean profiled = spec.method() instanceof Method.ByGoal
+                && snapshot.find(TuneKeys.profile(policy.id())).isPresent();
+        return spec.unsupported().isEmpty() && profiled
+                ? "it relied on a gain from tune profile, which was removed (after attune tune resume, it learns the gain)"
+                : spec.unsupported();
+    }
+
+    public boolean canRun(LoadedPolicy policy) {
+        return describeUnsupported(policy).isEmpty();
+    }
+
+    /** Describes the removed feature, kill switch or pause that keeps a policy from acting; empty if there is none. */
+    public String describeOff(LoadedPolicy policy, long nowMillis) {
+        return canRun(policy) ? snapshot.killed(policy.id(), nowMillis) : "paused, as " + describeUnsupported(policy);
     }
 
     /** Returns the rollout policy that covers a policy's key. */
@@ -117,19 +124,15 @@ public record AppPolicies(
         return all.stream()
                 .filter(RolloutPolicy.class::isInstance)
                 .map(RolloutPolicy.class::cast)
-                .filter(each -> PolicyRollout.matcher(each.keys(), view.level()).test(policy.key()))
+                .filter(each -> new KeyPatterns(each.keys()).covers(policy.key()))
                 .findFirst();
     }
 
     /** Returns how a policy's changes reach the instances. */
     public Action.Strategy strategyOf(LoadedPolicy policy) {
         Action action = policy.spec().action();
-        boolean covered = findRolloutPolicy(policy).isPresent();
-        if (action.yieldsToRolloutPolicy() && covered) return Action.Strategy.PROGRESSIVE;
-        boolean immediate = action.stagedByDefault()
-                && !covered
-                && !policy.climbs()
-                && view.level().enables(Behavior.TUNING_IMMEDIATE);
-        return immediate ? Action.Strategy.IMMEDIATE : action.strategy();
+        return action.yieldsToRolloutPolicy() && findRolloutPolicy(policy).isPresent()
+                ? Action.Strategy.PROGRESSIVE
+                : action.strategy();
     }
 }

@@ -6,7 +6,6 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.RolloutLock;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.KeyReport;
@@ -37,8 +36,7 @@ public record AppView(
         Map<String, Pointer> pointers,
         EnvironmentSettings rules,
         List<InstanceRecord> instances,
-        int unknown,
-        CompatibilityLevel level) {
+        int unknown) {
     public static AppView read(
             KeyspaceClient reads, InstanceReader fleet, String environment, String application, ReadLevel readLevel) {
         Operation.Range files = Operation.Range.of(FileKeys.pointers(environment, application));
@@ -56,8 +54,7 @@ public record AppView(
                 ? EnvironmentSettings.NONE
                 : EnvironmentSettings.decode(settings.keyValues().get(0).value())
                         .forApplications(List.of(application));
-        return new AppView(
-                environment, application, pointers, rule, live.value(), live.unknown(), reads.compatibilityLevel());
+        return new AppView(environment, application, pointers, rule, live.value(), live.unknown());
     }
 
     /** Returns the pointer of a file, unless the file is absent or deleted. */

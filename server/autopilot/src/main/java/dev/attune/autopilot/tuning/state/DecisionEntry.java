@@ -3,8 +3,8 @@ package dev.attune.autopilot.tuning.state;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
-import dev.attune.tuning.control.Model;
 import java.util.Base64;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,34 +29,23 @@ public record DecisionEntry(
         String record,
         @Nullable String goalStates) {
     /**
-     * The policy release and the model with which a decision was made.
+     * The policy release with which a decision was made.
      *
      * @param cluster the overlay of the policy's file and of the key's file
      * @param file the policy's file
      * @param release the release of that file
-     * @param model the profiled model; null without a profile
+     * @param model null, except in stored decisions that used a gain from {@code tune profile}, and cannot be replayed
      */
-    public record Source(String cluster, String file, long release, @Nullable Measured model) {
+    public record Source(String cluster, String file, long release, @Nullable Map<String, Number> model) {
         public Coordinate coordinate(PolicyId policy) {
             return new Coordinate(policy.environment(), policy.application(), cluster, file);
-        }
-    }
-
-    /** A {@link Model} as it is stored. */
-    public record Measured(double gain, double error, double noise, int delayTicks) {
-        public static Measured of(Model model) {
-            return new Measured(model.gain(), model.error(), model.noise(), model.delayTicks());
-        }
-
-        Model toModel() {
-            return new Model(gain, error, noise, delayTicks);
         }
     }
 
     /**
      * The summary of a decision's result.
      *
-     * @param outcome the name of the outcome or hill climbing step
+     * @param outcome the name of the outcome; stored decisions may have one that is no longer made
      * @param code the code of the safety check that refused; empty for none
      * @param from the current value
      * @param to the allowed value; the current one if nothing changes

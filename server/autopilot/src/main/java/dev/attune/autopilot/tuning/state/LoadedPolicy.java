@@ -2,15 +2,11 @@ package dev.attune.autopilot.tuning.state;
 
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.policies.PolicyCache;
-import dev.attune.tuning.control.Model;
-import dev.attune.tuning.decision.Climber;
 import dev.attune.tuning.decision.Decider;
-import dev.attune.tuning.policy.Method;
 import dev.attune.tuning.policy.Policy;
 import dev.attune.tuning.policy.TuningPolicy;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A tuning policy and the release from which it was loaded.
@@ -59,22 +55,12 @@ public record LoadedPolicy(PolicyId id, TuningPolicy spec, Coordinate file, long
     }
 
     /** Returns the decision function. Throws {@link IllegalArgumentException} as {@link TuningPolicy#decider} does. */
-    public Decider decider(DecisionEntry.@Nullable Measured model) {
-        @Nullable Model measured = model == null ? null : model.toModel();
-        return spec.decider(version(), measured);
-    }
-
-    /** Returns the hill climbing function. Throws {@link IllegalArgumentException} for another kind of policy. */
-    public Climber climber() {
-        return spec.climber(version());
-    }
-
-    public boolean climbs() {
-        return spec.method() instanceof Method.ByClimb;
+    public Decider decider() {
+        return spec.decider(version());
     }
 
     /** Returns the source that this policy's decisions record. */
-    public DecisionEntry.Source source(DecisionEntry.@Nullable Measured model) {
-        return new DecisionEntry.Source(file.cluster(), file.file(), release, model);
+    public DecisionEntry.Source source() {
+        return new DecisionEntry.Source(file.cluster(), file.file(), release, null);
     }
 }

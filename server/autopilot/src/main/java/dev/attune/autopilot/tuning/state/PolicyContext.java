@@ -1,6 +1,5 @@
 package dev.attune.autopilot.tuning.state;
 
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.guard.Budget;
@@ -19,10 +18,8 @@ public record PolicyContext(AppPolicies app, LoadedPolicy policy, PolicyState st
         return app.view();
     }
 
-    /** Returns the key of the latest decision. A hill climbing policy can have several keys. */
     public String key() {
-        DecisionEntry.Said last = state.last();
-        return state.climbs() && last != null ? last.key() : policy.key();
+        return policy.key();
     }
 
     /** Returns the rollout policy that covers the key. */
@@ -33,11 +30,6 @@ public record PolicyContext(AppPolicies app, LoadedPolicy policy, PolicyState st
     /** Returns how a change reaches the instances. */
     public Action.Strategy strategy() {
         return app.strategyOf(policy);
-    }
-
-    /** Returns the value that turns the policy's feature off, if that must not wait for locks, instances or a person's change. */
-    public Optional<Setting> urgentValue() {
-        return policy.spec().offValue().filter(value -> view().level().enables(Behavior.FLAG_OFF_FIRST));
     }
 
     /** Returns the value that turns the policy's feature off, if approvals or a freeze hold that back and the policy may skip them. */

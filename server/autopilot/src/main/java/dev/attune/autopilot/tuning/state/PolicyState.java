@@ -5,7 +5,6 @@ import dev.attune.model.Bytes;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import dev.attune.tuning.control.Setting;
-import dev.attune.tuning.decision.ClimbMemory;
 import dev.attune.tuning.decision.Memory;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number the number of the newest decision
  * @param atMillis the time of that decision
- * @param memory the canonical state of the controller and the safety checks, in Base64; prefixed for hill climbing
+ * @param memory the canonical state of the controller and the safety checks, in Base64
  * @param expected the key's value unless someone else changed it; empty before the first decision
  * @param lastGood the last value that passed verification, at first the initial one; empty before the first decision
  * @param wish the latest proposal
@@ -40,7 +39,7 @@ public record PolicyState(
         DecisionEntry.@Nullable Said last,
         @Nullable Decrease decrease) {
     private static final int WATCHED_MAX = 32;
-    /** The prefix of a hill climbing memory. It is unambiguous, because Base64 contains no spaces. */
+    /** The prefix of a stored hill climbing memory, which is not read. It is unambiguous, because Base64 contains no spaces. */
     private static final String CLIMB = "climb ";
 
     /**
@@ -68,7 +67,7 @@ public record PolicyState(
     /**
      * A change that is being rolled out.
      *
-     * @param trial the version of the policy if this is a hill climbing trial; null for a change of all instances
+     * @param trial null, except in the stored state of a hill climbing trial
      */
     public record Moving(long rollout, long decision, String from, String to, @Nullable String trial) {}
 
@@ -88,16 +87,7 @@ public record PolicyState(
 
     /** Returns the state before the first decision. */
     public static PolicyState fresh(Memory memory) {
-        return fresh(packed(memory));
-    }
-
-    /** Returns the state before the first decision of a hill climbing policy. */
-    public static PolicyState fresh(ClimbMemory memory) {
-        return fresh(packed(memory));
-    }
-
-    private static PolicyState fresh(String memory) {
-        return new PolicyState(0, 0, memory, "", "", "", null, null, null, null, null);
+        return new PolicyState(0, 0, packed(memory), "", "", "", null, null, null, null, null);
     }
 
     /** Returns whether the policy used hill climbing when this state was written. */
@@ -109,25 +99,19 @@ public record PolicyState(
         return Memory.read(new Decoder(Base64.getDecoder().decode(memory)));
     }
 
-    public ClimbMemory climb() {
-        return ClimbMemory.read(new Decoder(Base64.getDecoder().decode(memory.substring(CLIMB.length()))));
-    }
-
-    /** Resets the memory if it is from hill climbing, because the policy has since changed its method. */
+    /** Resets the memory if it is from hill climbing. */
     public PolicyState withoutClimb(int changesPerHour, long nowMillis) {
         return climbs() ? withMemory(Memory.start(changesPerHour, nowMillis)) : this;
     }
 
     /** Returns why the policy is tripped and only recommends; empty if it is not. */
     public String tripped() {
-        return climbs() ? climb().tripped() : remembered().tripped();
+        return climbs() ? "" : remembered().tripped();
     }
 
     /** Returns the state of a policy that only recommends from now on; this state if {@code why} is empty. */
     public PolicyState trip(String why) {
-        return climbs()
-                ? withMemory(climb().trip(why))
-                : withMemory(remembered().trip(why));
+        return withMemory(remembered().trip(why));
     }
 
     /** Returns the lasting problems as of the newest decision. */
@@ -142,40 +126,27 @@ public record PolicyState(
     }
 
     public PolicyState resumed() {
-        return climbs()
-                ? withMemory(climb().resumed())
-                : withMemory(remembered().resumed());
+        return withMemory(remembered().resumed());
     }
 
     /** Returns the state after a value was rolled back from all instances. */
-    public PolicyState rolledBack(String key, Setting value, Setting from, long nowMillis) {
-        return climbs()
-                ? withMemory(climb().rolledBack(key, value, from, nowMillis))
-                : withMemory(remembered().rolledBack(value, from, nowMillis));
+    public PolicyState rolledBack(Setting value, Setting from, long nowMillis) {
+        return withMemory(remembered().rolledBack(value, from, nowMillis));
     }
 
     /** Returns the state after a user rejected a value. */
-    public PolicyState withBlockedValue(String key, Setting value, Setting from, long nowMillis) {
-        if (climbs()) return withMemory(climb().withBlockedValue(key, value, from, nowMillis));
+    public PolicyState withBlockedValue(Setting value, Setting from, long nowMillis) {
         Memory now = remembered();
         return withMemory(now.withGuards(now.guards().withBlockedValue(value, from, nowMillis)));
     }
 
     /** Returns the state after a decision. */
     public PolicyState decided(DecisionEntry entry, Memory after, String wanted) {
-        return decided(entry, packed(after), wanted);
-    }
 
-    /** Returns the state after a hill climbing decision. */
-    public PolicyState decided(DecisionEntry entry, ClimbMemory after, String wanted) {
-        return decided(entry, packed(after), wanted);
-    }
-
-    private PolicyState decided(DecisionEntry entry, String after, String wanted) {
         return new PolicyState(
                 entry.number(),
                 entry.atMillis(),
-                after,
+                packed(after),
                 entry.said().from(),
                 // The value at the policy's first decision is the initial fallback.
                 lastGood.isEmpty() ? entry.said().from() : lastGood,
@@ -188,16 +159,9 @@ public record PolicyState(
     }
 
     public PolicyState withMemory(Memory now) {
-        return withMemory(packed(now));
-    }
 
-    public PolicyState withMemory(ClimbMemory now) {
-        return withMemory(packed(now));
-    }
-
-    private PolicyState withMemory(String now) {
         return new PolicyState(
-                number, atMillis, now, expected, lastGood, wish, verifying, moving, asked, last, decrease);
+                number, atMillis, packed(now), expected, lastGood, wish, verifying, moving, asked, last, decrease);
     }
 
     public PolicyState expecting(String value) {
@@ -245,12 +209,6 @@ public record PolicyState(
         Encoder out = new Encoder(256);
         memory.write(out);
         return Base64.getEncoder().encodeToString(out.toArray());
-    }
-
-    private static String packed(ClimbMemory memory) {
-        Encoder out = new Encoder(256);
-        memory.write(out);
-        return CLIMB + Base64.getEncoder().encodeToString(out.toArray());
     }
 
     public Bytes encode() {

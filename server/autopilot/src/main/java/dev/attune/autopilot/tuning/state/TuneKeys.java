@@ -17,7 +17,7 @@ import java.util.Locale;
  * tune/pause/{environment}/{application}/{policy}                a paused policy
  * tune/pin/{environment}/{application}/{key}                     a pinned key
  * tune/budget/{environment}[/{application}]                      the remaining budget of changes
- * tune/profile/{environment}/{application}/{policy}              a profiled model
+ * tune/profile/{environment}/{application}/{policy}              a stored gain, which pauses its policy until that is resumed
  * tune/state/{environment}/{application}/{policy}                a policy's state
  * tuned/decision/{environment}/{application}/{policy}/{n}        a decision
  * tuned/outcome/{environment}/{application}/{policy}/{n}/{what}  an outcome of that decision

@@ -160,9 +160,4 @@ public final class TuningSnapshot {
                 .orElseGet(() -> Budget.full(perHour, nowMillis))
                 .at(nowMillis);
     }
-
-    public Optional<DecisionEntry.Measured> profile(PolicyId policy) {
-        return find(TuneKeys.profile(policy))
-                .map(each -> GainProfile.decode(each.value()).model());
-    }
 }

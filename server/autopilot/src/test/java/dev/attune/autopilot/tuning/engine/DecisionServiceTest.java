@@ -7,7 +7,6 @@ import dev.attune.autopilot.tuning.api.NewestDecisions;
 import dev.attune.autopilot.tuning.service.DecisionService;
 import dev.attune.autopilot.tuning.service.StepReverter;
 import dev.attune.autopilot.tuning.state.DecisionEntry;
-import dev.attune.autopilot.tuning.state.GainProfile;
 import dev.attune.autopilot.tuning.state.OutcomeEntry;
 import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.TuneKeys;
@@ -204,7 +203,7 @@ class DecisionServiceTest {
 
     @Test
     void aBacktest_tellsWhatWouldHaveBeenDone() {
-        bed.put(TuningFixture.POLICIES, TuningFixture.POLICY.replace("mode: auto", "mode: shadow"));
+        bed.put(TuningFixture.POLICIES, TuningFixture.POLICY.replace("mode: auto", "mode: recommend"));
         bed.steps(host, 60);
 
         var tried = bed.lab.backtest(TuningFixture.by("ana"), TuningFixture.POLICIES, TuningFixture.POLICY, 500_000);
@@ -213,30 +212,5 @@ class DecisionServiceTest {
         assertThat(tried.get(0).report().changes()).isPositive();
         assertThat(tried.get(0).report().low()).isLessThan(256);
         assertThat(bed.value()).as("nothing is changed").isEqualTo("256");
-    }
-
-    @Test
-    void aProfile_isLearntFromTheValuesThatTheKeyHad() {
-        String auto =
-                TuningFixture.POLICY.replace("gain: 0.0005", "gain: auto").replace("mode: auto", "mode: recommend");
-        bed.put(TuningFixture.POLICIES, auto);
-        for (int size : new int[] {100, 200, 300, 400, 500}) {
-            bed.put(TuningFixture.FILE, "queue:\n  size: " + size + "\n");
-            bed.signals.level("heap", 0.2 + size * 0.001);
-            bed.steps(host, 15);
-        }
-        assertThat(bed.newest(TuningFixture.QUEUE).source().model())
-                .as("it searches without a profile")
-                .isNull();
-
-        GainProfile profile = Objects.requireNonNull(bed.lab
-                .profile(TuningFixture.by("ana"), TuningFixture.QUEUE, List.of())
-                .gain());
-        assertThat(bed.audited("ana")).contains("tune.profile");
-
-        assertThat(profile.settings()).isEqualTo(5);
-        assertThat(profile.model().gain()).isBetween(0.0009, 0.0011);
-        bed.steps(host, 2);
-        assertThat(bed.newest(TuningFixture.QUEUE).source().model()).isEqualTo(profile.model());
     }
 }

@@ -41,8 +41,8 @@ class PolicyCostTest {
                 metadata: {name: queue, app: orders}
                 spec:
                   key: k
-                  steps: {when: 'current("k") < 9', for: 0s, set: 10}
-                  return: {when: 'current("k") > 9', for: 0s, to: 8}
+                  steps: {when: 'current("k") < 9', for: 0s, set: 10, clear: 'current("k") > 9'}
+                  return: {for: 0s, to: 8}
                 """;
 
         var tried = fixture.lab.backtest(TuningFixture.ANA, TuningFixture.POLICIES, policy, 86_400_000);

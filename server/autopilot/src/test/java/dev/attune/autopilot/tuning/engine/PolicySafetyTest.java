@@ -139,14 +139,8 @@ class PolicySafetyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "4, soft, 'tick: 10s', true",
-        "3, soft, 'tick: 10s', false",
-        "4, hard, 'tick: 10s', false",
-        "4, soft, 'onMissing: hold', false"
-    })
-    void aLoweredLimit_returnsWhenMetricsStop(int level, String kind, String limits, boolean returns) {
-        bed.keyspace.setCompatibilityLevel(level);
+    @CsvSource({" soft, 'tick: 10s', true", " hard, 'tick: 10s', false", " soft, 'onMissing: hold', false"})
+    void aLoweredLimit_returnsWhenMetricsStop(String kind, String limits, boolean returns) {
         bed.put(
                 TuningFixture.POLICIES,
                 TuningFixture.POLICY
@@ -183,35 +177,6 @@ class PolicySafetyTest {
 
         assertThat(alert("lost-goal").orElseThrow().value().toUtf8()).contains("the goal cannot be held");
         assertThat(metrics()).contains("attune_tuning_policy_goal_lost" + LABELS + " 1");
-    }
-
-    @Test
-    void aTrialThatTakesCapacityFromTheOthers_isNoWin() {
-        try (ClimbFixture climb = new ClimbFixture(3)) {
-            climb.goodput = size -> 300
-                    * size
-                    / climb.fleet().values().stream().mapToInt(each -> each).sum();
-            climb.policy(ClimbFixture.POLICY.replace("windows: 2", "windows: 3"));
-            climb.steps(climb.bed.host(1), 60);
-
-            assertThat(climb.sentences()).anyMatch(each -> each.contains("the reward of the other instances fell"));
-            assertThat(climb.steps()).doesNotContain("WON");
-            assertThat(climb.bed.value()).isEqualTo("24");
-        }
-    }
-
-    @Test
-    void aWinThatLowersTheRewardOfTheWholeFleet_isRolledBack() {
-        try (ClimbFixture climb = new ClimbFixture(3)) {
-            climb.goodput = size -> size == 24 ? 100 : climb.fleet().containsValue(24) ? 130 : 80;
-            climb.policy(ClimbFixture.POLICY.replace("windows: 2", "windows: 3"));
-            TuningHost leader = climb.bed.host(1);
-            climb.untilDecided(leader, "WON");
-            climb.steps(leader, 9);
-
-            assertThat(climb.bed.audited("policy pool")).contains("tune.revert");
-            assertThat(climb.bed.value()).isEqualTo("24");
-        }
     }
 
     private Optional<KeyValue> alert(String kind) {

@@ -34,13 +34,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-@ParameterizedClass(name = "tuned at level {0}, written at level {1}")
-@CsvSource({"5, 5", "5, 6", "6, 5", "6, 6"})
 @Tag("full")
 class TunedDeploymentTest {
     private static final String REPOSITORY = "# sizes\nqueue:\n  size: 256\ncolor: red\n";
@@ -59,21 +56,13 @@ class TunedDeploymentTest {
     private final TuningFixture fixture = new TuningFixture();
     private final TuningHost host = fixture.host(1);
 
-    @Parameter(0)
-    int firstLevel;
-
-    @Parameter(1)
-    int laterLevel;
-
     @BeforeEach
     void tuneInTwoSteps() {
-        fixture.keyspace.setCompatibilityLevel(firstLevel);
         deploy(REPOSITORY);
         fixture.put(TuningFixture.POLICIES, POLICY);
         fixture.signals.level("heap", 0.9);
         fixture.steps(host, 12);
         assertThat(fixture.value()).isEqualTo("150");
-        fixture.keyspace.setCompatibilityLevel(laterLevel);
     }
 
     @AfterEach
@@ -173,7 +162,7 @@ class TunedDeploymentTest {
     @Test
     void repositoryAdoptsTheTunedValue_laterTuningSurvives() {
         String adopted = REPOSITORY.replace("256", "150");
-        assertThat(deploy(adopted).created()).isEqualTo(laterLevel == 6);
+        assertThat(deploy(adopted).created()).isTrue();
         tuneTo("120");
 
         assertThat(deploy(adopted).tuned()).extracting(TunedKey::declared).containsExactly("150");
@@ -188,7 +177,7 @@ class TunedDeploymentTest {
         List<DesiredFile> files = desire(REPOSITORY.replace("256", "150"));
         DriftRequest comparison = new DriftRequest(null, files);
         assertThat(apply.compare(TuningFixture.ANA, source, comparison).files())
-                .allMatch(each -> laterLevel == 6 ? each.kind() == DriftState.CHANGED : each.settingsChanged());
+                .allMatch(each -> each.kind() == DriftState.CHANGED);
         apply.submit(TuningFixture.ANA, source, new SourceChangeRequest(null, "", true, true, files));
         tuneTo("120");
 
@@ -272,9 +261,8 @@ class TunedDeploymentTest {
 
     /** Release 1 has the declared value, and release 2 an earlier tuned one. */
     @ParameterizedTest
-    @CsvSource({"1, 3", "1, 4", "2, 4"})
-    void rollbackOfAnotherKey_keepsTheTunedValue(long release, int level) {
-        fixture.keyspace.setCompatibilityLevel(level);
+    @ValueSource(longs = {1, 2})
+    void rollbackOfAnotherKey_keepsTheTunedValue(long release) {
         deploy(REPOSITORY.replace("red", "blue"));
 
         PublishResult result = rollBack(release);
@@ -284,7 +272,7 @@ class TunedDeploymentTest {
         assertThat(nextRefusal()).isNotEqualTo("PINNED");
         assertThat(rollBack(release).created())
                 .as("a rollback of nothing but tuning")
-                .isEqualTo(level == 3);
+                .isFalse();
     }
 
     @Test
@@ -330,16 +318,6 @@ class TunedDeploymentTest {
 
         assertThat(nextRefusal()).isEqualTo("PINNED");
         assertThat(fixture.holds.pins(TuningFixture.ANA, "prod", "orders")).containsValue(pin.hold());
-    }
-
-    @Test
-    void declaredValueChangesAtLevelThree_itIsAppliedAndPinned() {
-        fixture.keyspace.setCompatibilityLevel(3);
-        deploy(REPOSITORY.replace("256", "300"));
-
-        assertThat(nextRefusal()).isEqualTo("PINNED");
-        assertThat(fixture.value()).isEqualTo("300");
-        assertThat(deploy(REPOSITORY).release().text().toUtf8()).isEqualTo(REPOSITORY);
     }
 
     @Test
@@ -405,12 +383,7 @@ class TunedDeploymentTest {
     void undoneSet_leavesNoPin() {
         fixture.files
                 .publisher()
-                .set(
-                        TuningFixture.ANA,
-                        TuningFixture.FILE,
-                        "queue.size",
-                        laterLevel == 6 ? "150" : "99",
-                        WriteOptions.because(""));
+                .set(TuningFixture.ANA, TuningFixture.FILE, "queue.size", "150", WriteOptions.because(""));
         fixture.steps(host, 4);
         assertThat(fixture.holds.pins(TuningFixture.ANA, "prod", "orders")).isNotEmpty();
 
@@ -425,12 +398,12 @@ class TunedDeploymentTest {
     }
 
     @Test
-    void unrelatedApply_keepsAPinnedValueOrEndsThePin() {
+    void unrelatedApply_keepsAPinnedValue() {
         fixture.holds.pin(TuningFixture.ANA, TuningFixture.FILE, "queue.size", Optional.of("99"), 7_200, "sale");
 
-        assertThat(applyAnotherKey()).contains(laterLevel == 6 ? "keeps its value" : "The pin ends");
+        assertThat(applyAnotherKey()).contains("keeps its value");
 
-        assertThat(fixture.value()).isEqualTo(laterLevel == 6 ? "99" : "150");
+        assertThat(fixture.value()).isEqualTo("99");
     }
 
     @ParameterizedTest
@@ -445,8 +418,7 @@ class TunedDeploymentTest {
 
         assertThat(applyAnotherKey()).contains("which is pinned");
 
-        String held = laterLevel == 6 ? "99" : "256";
-        assertThat(fixture.value()).isEqualTo(pinned ? held : "150");
+        assertThat(fixture.value()).isEqualTo(pinned ? "99" : "150");
     }
 
     /** Returns the warnings, after the policy has had time to act. */

@@ -144,7 +144,7 @@ final class TuningFixture implements AutoCloseable {
                 reads, services.instances(), cachedPolicies, files.pipeline().rolloutIndex());
         commands = new DecisionService(services, views);
         holds = new OverrideService(services, views, files.publisher());
-        lab = new BacktestService(services, views, new PolicyTexts());
+        lab = new BacktestService(services, new PolicyTexts());
     }
 
     /** Somebody who may do everything. */

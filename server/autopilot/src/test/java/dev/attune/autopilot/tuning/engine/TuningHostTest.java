@@ -417,23 +417,16 @@ class TuningHostTest {
     }
 
     @Test
-    void aGoalWithoutAGain_onlyRecommends_untilTheFirstLevelIsLeft() {
-        bed.keyspace.setCompatibilityLevel(0);
+    void aGoalWithoutAGain_changesItsKey() {
         policy(TuningFixture.POLICY.replace(", gain: 0.0005", ""));
         bed.signals.level("heap", 0.9);
         bed.steps(host, 12);
-        assertThat(bed.value()).isEqualTo("256");
-
-        bed.keyspace.setCompatibilityLevel(1);
-        bed.steps(host, 6);
 
         assertThat(Integer.parseInt(bed.value())).isLessThan(256);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1})
-    void aPolicysGuard_isCriticalByDefault_fromLevelOne(int level) {
-        bed.keyspace.setCompatibilityLevel(level);
+    @Test
+    void aPolicysGuard_isCriticalByDefault() {
         policy(TuningFixture.POLICY.replace(", critical: true", ""));
 
         Policy read = bed.files
@@ -442,13 +435,12 @@ class TuningHostTest {
                 .policies()
                 .get(0);
 
-        assertThat(read.guards().get(0).guard().critical()).isEqualTo(level == 1);
+        assertThat(read.guards().get(0).guard().critical()).isTrue();
     }
 
     @Test
-    void withoutAnEnvelope_atTheEarlierLevel_aChangeIsBroughtByARollout() {
-        bed.keyspace.setCompatibilityLevel(1);
-        policy(TuningFixture.POLICY.replace("  envelope: [32, 1024]\n", ""));
+    void aProgressiveChange_isBroughtByARollout() {
+        policy(TuningFixture.POLICY + "  strategy: progressive\n");
         bed.signals.level("heap", 0.9);
         bed.steps(host, 6);
 
@@ -482,10 +474,8 @@ class TuningHostTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, queue.size, STAGE", "2, queue.size, ROLLED_BACK", "2, other, STAGE"})
-    void turningAFlagOff_overridesItsRolloutAndAManualChange_fromLevelTwo(int level, String key, Phase phase) {
-        bed.keyspace.setCompatibilityLevel(level);
-        String expected = level == 2 ? "false" : "true";
+    @CsvSource({"queue.size, ROLLED_BACK", "other, STAGE"})
+    void turningAFlagOff_overridesItsRolloutAndAManualChange(String key, Phase phase) {
         bed.put(TuningFixture.FILE, "other: 1\nqueue:\n  size: true\n");
         policy(FLAG_POLICY);
         List<String> fleet = List.of("i0", "i1");
@@ -500,9 +490,8 @@ class TuningHostTest {
         bed.signals.level("heap", 0.9);
         bed.steps(host, 6);
 
-        assertThat(bed.value()).isEqualTo(expected);
+        assertThat(bed.value()).isEqualTo("false");
         assertThat(bed.rollouts.record("prod", rollout).phase()).isEqualTo(phase);
-        if (level == 1) return;
         bed.files
                 .publisher()
                 .set(
@@ -585,9 +574,8 @@ class TuningHostTest {
 
     @ParameterizedTest
     @DisplayName("tune-returns: a policy that no longer acts returns the declared value, unless it is paused or pinned")
-    @CsvSource({"kill,3,256", "off,3,256", "recommend,3,256", "delete,3,256", "pause,3,128", "pin,3,128", "kill,2,128"})
-    void aPolicyThatNoLongerActs_returnsTheDeclaredValue(String stop, int level, String expected) {
-        bed.keyspace.setCompatibilityLevel(level);
+    @CsvSource({"kill,256", "off,256", "recommend,256", "delete,256", "pause,128", "pin,128"})
+    void aPolicyThatNoLongerActs_returnsTheDeclaredValue(String stop, String expected) {
         policy(TuningFixture.POLICY);
         bed.signals.level("heap", 0.9);
         bed.steps(host, 6);
@@ -615,15 +603,9 @@ class TuningHostTest {
     }
 
     @Test
-    void aGoalWithoutADirection_isRefused_fromLevelThree() {
+    void aGoalWithoutADirection_isRefused() {
         String text = TuningFixture.POLICY.replace(", gain: 0.0005", "").replace(", relief: down", "");
         assertThatThrownBy(() -> policy(text)).hasMessageContaining("add helps: higher or helps: lower");
-
-        bed.keyspace.setCompatibilityLevel(2);
-        policy(text);
-        bed.steps(host, 3);
-
-        assertThat(bed.decisions(TuningFixture.QUEUE)).isNotEmpty();
     }
 
     @Test

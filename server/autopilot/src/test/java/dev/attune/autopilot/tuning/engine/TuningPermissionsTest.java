@@ -10,7 +10,6 @@ import dev.attune.autopilot.tuning.service.OverrideService;
 import dev.attune.autopilot.tuning.service.PolicyQueryService;
 import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.services.auth.ServiceMatrix;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -66,7 +65,6 @@ final class TuningPermissionsTest {
                 Set.of(Verb.APPROVE),
                 ServiceMatrix.run(by -> decisions.reject(by, POLICY, 1, "")));
         matrix.row("DecisionService.revert/4", Set.of(Verb.ROLLBACK), by -> decisions.revert(by, POLICY, 1, ""));
-        matrix.row("BacktestService.profile/3", RELEASE, by -> lab.profile(by, POLICY, List.of()));
         matrix.row(
                 "BacktestService.backtest/4",
                 READ,

@@ -8,7 +8,6 @@ import dev.attune.model.config.Digests;
 import dev.attune.model.config.Release;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.KeyValue;
-import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,15 +18,11 @@ final class StoredReleaseTest {
             new Release(3, ReleaseKind.NORMAL, "ada", "why", 1, 9, 2, Digests.sha256(TEXT), Digests.md5(TEXT), TEXT);
 
     @Test
-    void newRelease_isReadBackAndByReadersOfTheFirstFormat() {
-        StoredRelease written = new StoredRelease(RELEASE, Map.of("b", "1"), false);
+    void laterFormat_isReadBackWithOnlyItsReferencesToOtherFiles() {
+        StoredRelease written = new StoredRelease(RELEASE, Map.of("b", "1", "db.yaml#host", "db1"), false);
 
-        assertThat(StoredRelease.decode(stored(written.encode()))).isEqualTo(written);
-        // They end behind the bindings.
-        Decoder earlier = new Decoder(written.encode());
-        assertThat(ConfigCodec.readRelease(earlier, 9)).isEqualTo(RELEASE);
-        assertThat(earlier.count(2)).isEqualTo(1);
-        assertThat(earlier.text() + earlier.text()).isEqualTo("b1");
+        assertThat(StoredRelease.decode(stored(written.encode())))
+                .isEqualTo(written.withBindings(Map.of("db.yaml#host", "db1")));
     }
 
     @Test

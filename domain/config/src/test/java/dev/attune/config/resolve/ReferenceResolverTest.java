@@ -43,8 +43,7 @@ final class ReferenceResolverTest {
                         + "name: orders\nid: \"${random.uuid}-${nowhere}\"\nplain: $${x}\na: ${b}\nb: ${a}\n");
 
         assertThat(bound.open()).containsExactly("b → a → b (a circle)", "nowhere", "random.uuid");
-        // Nodes of the first format take these for fixed, and would show the placeholder without them.
-        assertThat(bound.values()).isEqualTo(Map.of("host", "db1", "name", "orders"));
+        assertThat(bound.values()).isEmpty();
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.memory.NodeLimits;
@@ -36,7 +37,7 @@ public final class PinnedValues {
 
     /** Returns the content of a source with the values that {@code tune pin} holds, and warns of each one that it changes. */
     public Bytes keep(Coordinate file, Bytes current, Bytes source) {
-        Map<String, ManualOverride> pins = list(file);
+        Map<String, ManualOverride> pins = list(file, 0);
         if (pins.isEmpty()) return source;
         Map<String, String> present = DeclaredValues.parseKeys(file, current);
         Map<String, String> wanted = DeclaredValues.parseKeys(file, source);
@@ -59,9 +60,13 @@ public final class PinnedValues {
         return kept;
     }
 
-    /** Warns if a write gives a pinned key a value that nobody has pinned. */
-    public void warnOfReplacement(Coordinate file, String key, String value) {
-        ManualOverride pin = list(file).get(key);
+    /**
+     * Warns if a write gives a pinned key a value that nobody has pinned.
+     *
+     * @param revision that of the write, after which the leader may end the pin at any time; 0 for the current one
+     */
+    public void warnOfReplacement(Coordinate file, String key, String value, long revision) {
+        ManualOverride pin = list(file, revision).get(key);
         if (pin == null || ManualValue.wasSetSince(store, file, key, value, pin.sinceMillis())) return;
         String text = "This replaces the value of " + key + " in " + file + ", which is pinned " + pin.words() + ". ";
         if (pin.pinned() == null)
@@ -76,12 +81,14 @@ public final class PinnedValues {
     }
 
     /** Returns the active pins that may concern a file, by key. */
-    private Map<String, ManualOverride> list(Coordinate file) {
+    private Map<String, ManualOverride> list(Coordinate file, long revision) {
         String prefix = OverrideKind.PIN
                 .key(List.of(file.environment(), file.application(), ""))
                 .toUtf8();
         Map<String, ManualOverride> pins = new TreeMap<>();
-        for (KeyValue each : store.range(KeyRange.prefix(Bytes.utf8(prefix)), ReadLevel.STALE)) {
+        Operation.Range range =
+                Operation.Range.of(KeyRange.prefix(Bytes.utf8(prefix))).atRevision(revision);
+        for (KeyValue each : store.found(range, ReadLevel.STALE).keyValues()) {
             ManualOverride pin = ManualOverride.decode(each.value());
             if (pin.holds(millis.getAsLong())
                     && (pin.pinned() == null || pin.pinned().isIn(file)))

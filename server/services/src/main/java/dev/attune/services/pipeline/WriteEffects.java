@@ -87,7 +87,11 @@ final class WriteEffects {
                 describeTuning(snapshot, each)
                         .map(WarningCode.TUNED_VALUE::with)
                         .ifPresent(warnings::add);
-                pins.warnOfReplacement(move.file(), each.key(), each.value());
+                pins.warnOfReplacement(
+                        move.file(),
+                        each.key(),
+                        each.value(),
+                        move.before() == move.after() ? 0 : snapshot.present().revision());
             }
         }
         return warnings;

@@ -8,7 +8,6 @@ import com.sun.net.httpserver.HttpServer;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
 import dev.attune.client.AttuneClient;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.InstanceSpec;
@@ -185,7 +184,7 @@ metrics deployed NAME 1.0
     }
 
     @Test
-    void erasure_needsTheRoleTheLevelAndANameThatHasEnded() throws Exception {
+    void erasure_needsTheRoleAndANameThatHasEnded() throws Exception {
         put("ends/a/a.yaml", "a: 1\n");
         ok("change create ends --set a/a.yaml:a=2");
         assertThat(exits(1, "application erase ends/a --yes")).contains("application delete ends/a");
@@ -197,12 +196,6 @@ metrics deployed NAME 1.0
         assertThat(exits(2, "application erase ends/a")).contains("--yes");
         assertThat(createToken("lead", "ends/*/*:admin,read").refused("", "application", "erase", "ends/a", "--yes"))
                 .contains("admin");
-        ok("cluster level 5");
-        try {
-            assertThat(exits(1, "application erase ends/a --yes")).contains("level 6");
-        } finally {
-            ok("cluster level " + CompatibilityLevel.NEWEST.number());
-        }
         ok("application erase ends/a --yes");
         ok("environment describe ends");
     }

@@ -61,19 +61,12 @@ final class OverlayWritesTest extends VotingFixture {
     }
 
     @Test
-    void canaryRuleOfAnotherKey_isNamedOnlyWhereItDoesNotFollow() throws Exception {
+    void canaryRuleOfAnotherKey_isNotNamed() throws Exception {
         write("other.properties", "size=1\ncolor=red\n");
         ok("canary set " + file + " trial -f other.properties --percent 10");
         assertThat(ok("set " + file + " size 2")).doesNotContain("Canary rule");
         assertThat(ok("release " + environment + " --set orders/app.properties:size=3 --wait"))
                 .doesNotContain("Canary rule");
-
-        ok("cluster level 3");
-        try {
-            assertThat(ok("set " + file + " size 4")).contains("Canary rule trial");
-        } finally {
-            ok("cluster level 6");
-        }
     }
 
     @Test

@@ -3,12 +3,10 @@ package dev.attune.e2e.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.services.rules.Rule;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -51,11 +49,6 @@ final class ProtectedKeysTest extends SharedNodeFixture {
         }
     }
 
-    @AfterEach
-    void restoreLevel() {
-        setLevel(CompatibilityLevel.NEWEST.number());
-    }
-
     @ParameterizedTest
     @EnumSource(Spelling.class)
     void harmfulValue_staysOutAndOthersGetIn(Spelling spelling) {
@@ -74,19 +67,6 @@ final class ProtectedKeysTest extends SharedNodeFixture {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(
-            value = Rule.Kind.class,
-            names = {"SCHEMA", "ROLLOUT_POLICY"})
-    void atLevel5_otherSpellingPassesWithAWarning(Rule.Kind kind) {
-        String file = "live/" + protect(kind, Spelling.CAMEL_CASE);
-        setLevel(5);
-
-        assertThat(ok("set " + file + " db.pool.maxSize 500")).contains("warning", "level 6");
-        assertThat(ok("get " + file)).contains("500");
-        assertThat(ok("cluster level -o json")).contains("live/app" + applications + "/");
-    }
-
     @Test
     void fileWithoutKeys_isCoveredByTheWildcardButNotByASchema() {
         put("live/web/nginx.conf", "workers 2;");
@@ -97,8 +77,6 @@ final class ProtectedKeysTest extends SharedNodeFixture {
         put("live/web/a.policy", policy("web", "*", ""));
 
         assertThat(node.refused("workers 99;", "put", "live/web/nginx.conf")).contains("rollout policy careful");
-        setLevel(5);
-        assertThat(node.ok("workers 99;", "put", "live/web/nginx.conf")).contains("only from compatibility level 6");
     }
 
     @Test
@@ -160,9 +138,6 @@ final class ProtectedKeysTest extends SharedNodeFixture {
 
         assertThat(ok("file delete live/jobs/tuning.policy")).contains("guards-from backlog", "matches nothing");
         assertThat(exits(1, "release live --set jobs/application.yaml:batch=2")).contains("has no guards");
-        setLevel(5);
-        assertThat(ok("release live --set jobs/application.yaml:batch=2"))
-                .contains("warning: Rollout policy careful has no guards");
     }
 
     @Test
@@ -186,10 +161,6 @@ final class ProtectedKeysTest extends SharedNodeFixture {
         put("early/later/a.yaml", "a: 1");
         await().atMost(Duration.ofMinutes(2))
                 .untilAsserted(() -> assertThat(ok("cluster doctor")).doesNotContain("early/later"));
-    }
-
-    private void setLevel(int level) {
-        ok("cluster level " + level);
     }
 
     private static String policy(String application, String pattern, String more) {

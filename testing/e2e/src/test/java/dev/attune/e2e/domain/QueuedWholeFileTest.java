@@ -7,32 +7,24 @@ import dev.attune.client.config.Config;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A whole file that is queued behind a rollout whose values it lacks. */
 final class QueuedWholeFileTest extends VotingFixture {
     private static final String BASE = "size=1\nroutes[0]=a\nroutes[1]=b\nroutes[2]=c\nroutes[3]=d\ntheme=light\n";
 
-    @ParameterizedTest
-    @ValueSource(ints = {5, 6})
-    void otherKey_isKeptFromLevel6_andTheHistoryIsTrue(int level) throws Exception {
-        ok("cluster level " + level);
-
-        String queued = queueBehind(BASE, BASE.replace("light", "dark"));
+    @Test
+    void otherKey_isKept_andTheHistoryIsTrue() throws Exception {
+        queueBehind(BASE, BASE.replace("light", "dark"));
 
         ok("rollout watch " + environment + " 2");
-        assertThat(queued.contains("will revert size")).isEqualTo(level == 5);
-        assertThat(ok("get " + file)).contains(level == 5 ? "size=1" : "size=2", "theme=dark");
-        assertThat(ok("history " + environment + "/orders").contains("size: 2 -> 1"))
-                .isEqualTo(level == 5);
+        assertThat(ok("get " + file)).contains("size=2", "theme=dark");
+        assertThat(ok("history " + environment + "/orders")).doesNotContain("size: 2 -> 1");
         ok("rollback " + file);
         assertThat(ok("get " + file)).contains("size=2", "theme=light");
     }
 
     @Test
     void otherElementOfAList_isKept() throws Exception {
-        ok("cluster level 6");
 
         queueBehind(BASE.replace("=a", "=x"), BASE.replace("=d", "=y"));
 
@@ -42,7 +34,6 @@ final class QueuedWholeFileTest extends VotingFixture {
 
     @Test
     void sameElement_abortsTheQueuedRollout() throws Exception {
-        ok("cluster level 6");
 
         queueBehind(BASE.replace("=b", "=x"), BASE.replace("=b", "=y"));
 
@@ -53,7 +44,6 @@ final class QueuedWholeFileTest extends VotingFixture {
 
     @Test
     void override_mayKeepValuesOfTheRolloutThatItStops_andALateAbortNamesIt() {
-        ok("cluster level 6");
         connect("i1", new Pool());
         connect("i2", new Pool());
         String release = "release " + environment + " --set orders/app.properties:size=2";
@@ -64,8 +54,8 @@ final class QueuedWholeFileTest extends VotingFixture {
         assertThat(exits(1, "rollout abort " + environment + " 1")).contains("The later rollout 2");
     }
 
-    /** Stages the first text with another size, queues the second, and lets the first finish. Returns the output of queueing. */
-    private String queueBehind(String first, String second) throws Exception {
+    /** Stages the first text with another size, queues the second, and lets the first finish.  */
+    private void queueBehind(String first, String second) throws Exception {
         put(file, BASE);
         write("first.properties", first.replace("size=1", "size=2"));
         write("second.properties", second);
@@ -73,8 +63,7 @@ final class QueuedWholeFileTest extends VotingFixture {
         String release = "release " + environment + " --put orders/app.properties=";
         ok(release + "first.properties --strategy staged --stage 1:3600");
         await().atMost(Duration.ofMinutes(1)).until(() -> fleet.stream().anyMatch(each -> each.getInt("size", 0) == 2));
-        String output = ok(release + "second.properties --if-busy queue");
+        ok(release + "second.properties --if-busy queue");
         ok("rollout advance " + environment + " 1");
-        return output;
     }
 }

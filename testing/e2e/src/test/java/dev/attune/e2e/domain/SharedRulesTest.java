@@ -2,9 +2,7 @@ package dev.attune.e2e.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.config.settings.CompatibilityLevel;
 import java.io.IOException;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,11 +21,6 @@ final class SharedRulesTest extends SharedNodeFixture {
         assertThat(apply("vets.yml", "other: 1")).doesNotContain("warning");
     }
 
-    @AfterEach
-    void restoreLevel() {
-        ok("cluster level " + CompatibilityLevel.NEWEST.number());
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"application-prod.yml", "application.yml"})
     void sharedProfile_followsThePolicyOfAService(String file) throws IOException {
@@ -36,10 +29,6 @@ final class SharedRulesTest extends SharedNodeFixture {
 
         assertThat(plan(file, start + "more: 1")).doesNotContain("careful", "warning");
         assertThat(plan(file, start + "db.max-size: 6")).contains("Rollout policy careful applies");
-        ok("cluster level 5");
-        assertThat(apply(file, start + "db.max-size: 6"))
-                .contains("only from compatibility level 6")
-                .doesNotContain("careful applies");
     }
 
     @ParameterizedTest

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The levels, messages and secrets of stopped edits. {@code StoppedEditModelTest} has the random sequences. */
+/** The messages and secrets of stopped edits. {@code StoppedEditModelTest} has the random sequences. */
 final class StoppedEditsTest extends VotingFixture {
     private String apply(int code, String content, String options) throws IOException {
         write(environment + "/orders/default/app.properties", content);
@@ -21,24 +21,7 @@ final class StoppedEditsTest extends VotingFixture {
     }
 
     @Test
-    void level5_keepsItsResults_andWarnsOfWhatLevel6Refuses() throws IOException {
-        ok("cluster level 5");
-        releaseAndUndo("size=10\n", "size=99\n", "");
-        assertThat(apply(2, "size=15\n", "")).contains("the same value in the source");
-        ok("set " + file + " size 12");
-
-        assertThat(apply(0, "size=99\n", " --dry-run --fail-on-warning --accept-warning no-vote"))
-                .containsOnlyOnce("it adds `size=99`");
-        assertThat(ok("cluster level")).contains(environment + "/orders/default/app.properties");
-        ok("cluster level 6");
-        assertThat(apply(2, "size=99\n", "")).contains("it adds `size=99`", "--undo-rollback size");
-        ok("cluster level 5");
-        assertThat(apply(0, "size=99\n", "")).containsOnlyOnce("it adds `size=99`");
-    }
-
-    @Test
     void rollbackOfSeveralWrites_stopsEach_andOnlyARealRunEndsThat() throws IOException {
-        ok("cluster level 6");
         for (int size : List.of(11, 50, 99)) apply(0, "size=" + size + "\n", "");
         ok("rollback " + file + " 2");
 
@@ -56,7 +39,6 @@ final class StoppedEditsTest extends VotingFixture {
 
     @Test
     void amendedEdit_isRefusedWithItsRemainingLines() throws IOException {
-        ok("cluster level 6");
         releaseAndUndo("size=10\n", "size=10\nr[0].id=beta\nr[0].uri=dead\n", "");
         String amended = "size=10\nr[0].id=beta\nr[0].uri=live\n";
 
@@ -67,7 +49,6 @@ final class StoppedEditsTest extends VotingFixture {
 
     @Test
     void valueThatAnEmergencyReplaced_staysOutAfterAThirdValue() throws IOException {
-        ok("cluster level 6");
         apply(0, "size=99\n", "");
         ok("set " + file + " size 10 --emergency -m overload");
         apply(2, "size=11\n", "");
@@ -79,7 +60,6 @@ final class StoppedEditsTest extends VotingFixture {
 
     @Test
     void secret_isRecognizedAndNotShown_andConfirmsNoGuess() throws IOException {
-        ok("cluster level 6");
         releaseAndUndo("password={secret}first\n", "password={secret}harmful\n", "");
         ok("token create guesser --role scoped --grant " + environment + "/*/*:read,edit,release --to guesser.token");
         String asGuesser = " --token-file " + directory.resolve("guesser.token");
@@ -94,7 +74,6 @@ final class StoppedEditsTest extends VotingFixture {
 
     @Test
     void purgedEdit_holdsTheFile_andSaysWhy() throws IOException {
-        ok("cluster level 6");
         releaseAndUndo("size=10\n", "size=10\npassword=exposed\n", "");
         ok("file purge " + file + " 3 -m leak");
 
@@ -105,7 +84,6 @@ final class StoppedEditsTest extends VotingFixture {
 
     @Test
     void fileThatIsDeletedAndReturnsRenamed_keepsItsStoppedEdit() throws IOException {
-        ok("cluster level 6");
         String folder = environment + "/orders/default/";
         String job = "apply " + environment + " " + environment + " --prune";
         write(folder + "other.properties", "a=1\n");
@@ -120,7 +98,6 @@ final class StoppedEditsTest extends VotingFixture {
 
     @Test
     void joinedLines_areRecognized() throws IOException {
-        ok("cluster level 6");
         String site = environment + "/orders/default/site.conf";
         String job = "apply " + environment + " " + environment;
         for (String host : List.of("live", "dead")) {

@@ -6,7 +6,6 @@ import dev.attune.api.warnings.CodedWarning;
 import dev.attune.client.AttuneClient;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.release.ReleaseMetadata;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.TuningRecord;
@@ -22,7 +21,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -66,11 +64,6 @@ final class WriteWarningsTest extends VotingFixture {
         Situation(String message) {
             this.message = message;
         }
-    }
-
-    @AfterEach
-    void restoreLevel() {
-        ok("cluster level " + CompatibilityLevel.NEWEST.number());
     }
 
     static Stream<Arguments> table() {
@@ -157,9 +150,7 @@ final class WriteWarningsTest extends VotingFixture {
                         null);
     }
 
-    /** At level 6, the leader could end the pin before the check after the commit has seen it. */
     private void pin() {
-        ok("cluster level 5");
         putPolicy();
         ok("tune pin " + environment + "/orders size --file app.properties");
     }

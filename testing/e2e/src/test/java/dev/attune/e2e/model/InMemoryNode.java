@@ -1,9 +1,7 @@
 package dev.attune.e2e.model;
 
-import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
-import dev.attune.api.cluster.LevelInfo;
 import dev.attune.autopilot.tuning.engine.TuningMetrics;
 import dev.attune.autopilot.tuning.engine.TuningServices;
 import dev.attune.config.instance.FleetView;
@@ -11,11 +9,8 @@ import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.DirectCaller;
 import dev.attune.http.Json;
-import dev.attune.http.Reply;
-import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.AttuneException;
@@ -163,12 +158,6 @@ final class InMemoryNode {
                 .mount(routes);
         new PromotionRoutes(new PromotionService(store, files, settings, changes, secrets, audit, parts.service()))
                 .mount(routes);
-        int level = CompatibilityLevel.NEWEST.number();
-        routes.add(Route.get(
-                "/api/v1/cluster/level",
-                Permission.READ,
-                "getLevel",
-                request -> Reply.json(200, new LevelInfo(level, level))));
     }
 
     private FileServices createFileServices(Keyspace on) {

@@ -10,15 +10,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rollbacks and retries at each compatibility level. Every test sets its own level. */
-final class RollbackLevelsTest extends VotingFixture {
-    @ParameterizedTest
-    @ValueSource(ints = {4, 5, 6})
-    void rollbackOfAFile_neverEmptiesAnotherApplication(int level) throws Exception {
-        ok("cluster level " + level);
+/** The rollbacks that name only a file or a time, and the retries of a pipeline. */
+final class RollbackScopeTest extends VotingFixture {
+    @Test
+    void rollbackOfAFile_neverEmptiesAnotherApplication() throws Exception {
         applyToBoth(1);
 
         String refusal = exits(1, "rollback " + fileOf("a"));
@@ -29,13 +26,11 @@ final class RollbackLevelsTest extends VotingFixture {
     }
 
     @Test
-    void writeOfTwoApplications_isUndoneByItsFileOnlyBelowLevel6() throws Exception {
-        ok("cluster level 5");
+    void writeOfTwoApplications_isNotUndoneByItsFile() throws Exception {
         applyToBoth(1);
         applyToBoth(2);
-        assertThat(ok("rollback " + fileOf("a") + " --dry-run")).contains("warning:", "also changed b");
+        assertThat(exits(1, "rollback " + fileOf("a") + " --dry-run")).contains("also changed b");
 
-        ok("cluster level 6");
         ok(findAdvice(exits(1, "rollback " + fileOf("a")), "/a/"));
 
         assertThat(ok("get " + fileOf("a")) + ok("get " + fileOf("b"))).isEqualTo("size=1\nsize=2\n");
@@ -43,7 +38,6 @@ final class RollbackLevelsTest extends VotingFixture {
 
     @Test
     void teamThatMayNotReadTheWholeWrite_learnsHowToRollBackItsFile() throws Exception {
-        ok("cluster level 5");
         applyToBoth(1);
         applyToBoth(2);
         ok("token create team --role scoped --grant " + environment + "/a/*:read,edit,rollback --to team.token");
@@ -57,19 +51,14 @@ final class RollbackLevelsTest extends VotingFixture {
     }
 
     @Test
-    void onlyFileOfAnApplication_isDeletedOnlyBelowLevel6() {
-        ok("cluster level 6");
+    void onlyFileOfAnApplication_isNotDeleted() {
         put(fileOf("a"), "size=1\n");
         assertThat(exits(1, "rollback " + fileOf("a"))).contains("delete every file of a");
-
-        ok("cluster level 5");
-        assertThat(ok("rollback " + fileOf("a"))).contains("warning:", "rolled back 1 file");
     }
 
     @ParameterizedTest
-    @CsvSource({"5, false", "6, false", "6, true"})
-    void afterAnAbort_theGoodWriteStays(int level, boolean writtenMeanwhile) {
-        ok("cluster level " + level);
+    @ValueSource(booleans = {false, true})
+    void afterAnAbort_theGoodWriteStays(boolean writtenMeanwhile) {
         ok("set " + file + " log info");
         stage("release " + environment + " --set orders/app.properties:size=2");
         if (writtenMeanwhile) ok("set " + file + " log debug");
@@ -82,55 +71,36 @@ final class RollbackLevelsTest extends VotingFixture {
     }
 
     @Test
-    void refusedWrite_isSkippedOnlyBelowLevel6() {
-        ok("cluster level 6");
+    void refusedWrite_isNotSkipped() {
         ok("set " + file + " size 2");
         connect("i1", new Pool());
         exits(1, "set " + file + " size many");
         assertThat(exits(1, "rollback " + file)).contains("was refused");
-
-        ok("cluster level 5");
-        assertThat(ok("rollback " + file)).contains("warning:", "size: 2 -> 1");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"app.properties", "new.properties"})
-    void secondRollback_undoesTheFirstOnlyBelowLevel6(String name) {
+    void secondRollback_isRefused(String name) {
         String target = environment + "/orders/" + name;
-        ok("cluster level 6");
         put(target, "size=2\n");
-        assertThat(ok("rollback " + target)).doesNotContain("level 6");
+        ok("rollback " + target);
         assertThat(exits(1, "rollback " + target)).contains("already rolled back");
-
-        ok("cluster level 5");
-        assertThat(ok("rollback " + target)).contains("warning:", "level 6");
-        assertThat(ok("get " + target)).isEqualTo("size=2\n");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "4, db.timeout, new, the rotated secret db.password",
-        "4, payments.url, new, the rotated secret db.password",
-        "4, db.user, old, because the same write changed db.user",
-        "5, db.timeout, old, changes a secret"
-    })
-    void rollbackToATime_ofASecretAndAnotherKey(int level, String key, String password, String message)
-            throws Exception {
-        ok("cluster level " + level);
-        put(file, key + "=1\ndb.password={secret}old\n");
+    @Test
+    void rollbackToATime_restoresASecretThatWasWrittenWithAnotherKey() throws Exception {
+        put(file, "db.timeout=1\ndb.password={secret}old\n");
         String time = IncidentTest.markTime();
-        put(file, key + "=2\ndb.password={secret}new\n");
+        put(file, "db.timeout=2\ndb.password={secret}new\n");
 
-        assertThat(ok("rollback " + environment + time)).contains(message);
-
-        assertThat(ok("get " + file + " db.password --reveal").strip()).isEqualTo(password);
-        assertThat(ok("get " + file + " " + key).strip()).isEqualTo("1");
+        assertThat(ok("rollback " + environment + time)).contains("changes a secret");
+        assertThat(ok("get " + file + " db.password --reveal").strip()).isEqualTo("old");
+        assertThat(ok("get " + file + " db.timeout").strip()).isEqualTo("1");
     }
 
     @ParameterizedTest
-    @CsvSource({"4, checked, 0", "4, atomic, 0", "5, checked, 2", "5, atomic, 2"})
-    void pipeline_retriesAfterAFailedInstanceUpToLevel4(int level, String strategy, int code) throws Exception {
-        ok("cluster level " + level);
+    @ValueSource(strings = {"checked", "atomic"})
+    void pipeline_doesNotRetryAfterAFailedInstance(String strategy) throws Exception {
         AtomicBoolean failed = new AtomicBoolean();
         connect("i1", new Pool() {
             @Override
@@ -141,13 +111,12 @@ final class RollbackLevelsTest extends VotingFixture {
         String job = prepareJob() + " --wait --strategy " + strategy;
         node.refused("", job.split(" "));
 
-        assertThat(exits(code, job)).contains("the stopped value of size");
-        assertThat(ok("get " + file)).isEqualTo(code == 0 ? "size=2\n" : "size=1\n");
+        assertThat(exits(2, job)).contains("the stopped value of size");
+        assertThat(ok("get " + file)).isEqualTo("size=1\n");
     }
 
     @Test
-    void abort_stillProtectsAtLevel4() throws Exception {
-        ok("cluster level 4");
+    void pipeline_doesNotRetryAfterAnAbort() throws Exception {
         String job = prepareJob();
         stage(job);
         abort();

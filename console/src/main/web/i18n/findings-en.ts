@@ -48,6 +48,7 @@ export const findingTitles = {
   "task-failing": "Task is failing",
   "token-expires": "Token expires",
   "token-in-use-expires": "Token in use expires",
+  "client-outdated": "Client too old",
   "upgrade-header-missing": "Proxy blocks WebSockets",
   "versions-differ": "Versions differ",
   "worse-after-write": "Worse after a write",

@@ -39,7 +39,7 @@ public record Answer(
     /** The cause with which a process abstains if it started with a release, or if the release does not affect it. */
     public static final String NOT_SWITCHED = "it did not switch to this release while it ran";
 
-    /** The reason of a failure that a new process reports in place of one that had the release. Released clients send the same text. */
+    /** The reason of a failure that a new process reports in place of one that had the release. The SDK sends the same text. */
     public static final String RESTARTED_UNASKED = "it restarted unexpectedly with the new release";
 
     /** The start of the cause with which an instance abstains if it rejected its configuration before the release. */
@@ -100,7 +100,7 @@ public record Answer(
         return text.length() > REASON_MAX ? text.substring(0, REASON_MAX) : text;
     }
 
-    /** Returns the fields as one sentence, as rollouts store them and as protocols without receipts send them. */
+    /** Returns the fields as one sentence, as rollouts store them and as HTTP participants send them. */
     public String reason() {
         return truncate(new AnswerSentence(detail, abstains, baseline, unchecked).format());
     }
@@ -110,21 +110,6 @@ public record Answer(
         return new Answer(kind, rollout, step, detail, abstains, baseline, unchecked, next);
     }
 
-    /** Returns this response for a node that knows no forecasts. It cannot show which keys were checked, so a partial check abstains. */
-    public Answer withoutForecast() {
-        if (forecast == null) return this;
-        Optional<String> skipped = forecast.findUnchecked().map(KeyStatus::detail);
-        return new Answer(
-                kind,
-                rollout,
-                step,
-                skipped.orElse(detail),
-                abstains || skipped.isPresent(),
-                baseline,
-                unchecked,
-                null);
-    }
-
     /** Returns a response of this kind to {@code directive}. */
     public static Answer to(Directive directive, Kind kind, String reason) {
         return new Answer(kind, directive.rollout(), directive.step(), reason, false, "", "", null);
@@ -132,7 +117,7 @@ public record Answer(
 
     /**
      * Returns the response of an instance that cannot evaluate a release, for example because it is still starting. An abstention is
-     * neither consent nor a veto. It has the kind that lets a rollout continue, because earlier nodes can decode no other.
+     * neither consent nor a veto. It has the kind that lets a rollout continue.
      *
      * @param cause a phrase such as "it is still starting"
      */

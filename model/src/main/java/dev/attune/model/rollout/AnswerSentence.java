@@ -2,7 +2,7 @@ package dev.attune.model.rollout;
 
 import java.util.Optional;
 
-/** The fields of an {@link Answer} in one sentence. Stored rollouts and released clients depend on its prefixes. */
+/** The fields of an {@link Answer} in one sentence. Stored rollouts and HTTP participants depend on its prefixes. */
 record AnswerSentence(String detail, boolean abstains, String baseline, String unchecked) {
 
     private static final String ABSTAINS = "abstains: ";

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Internal: public only for Attune's own modules.
  */
 public final class RolloutCodec {
-    // The restart scope is in the upper half of the kind's byte, which is 0 for clients that do not know it.
+    // The restart scope is in the upper half of the kind's byte.
     private static final int KIND_BITS = 4;
 
     private RolloutCodec() {}
@@ -28,7 +28,6 @@ public final class RolloutCodec {
         Directive.Subject subject = directive.subject();
         if (subject != null)
             return out.text(directive.baseline()).fixed64(subject.write()).bool(subject.needsSwitch());
-        // Earlier clients ignore what follows a directive that carries no update.
         return directive.baseline().isEmpty() ? out : out.text(directive.baseline());
     }
 
@@ -49,23 +48,15 @@ public final class RolloutCodec {
         }
     }
 
-    /** Encodes a response for a node without receipts, with its fields in one sentence. */
     public static Encoder write(Encoder out, Answer answer) {
-        return writeForecast(writeHead(out, answer).text(answer.reason()), answer.forecast());
-    }
-
-    /** Encodes a response field by field. */
-    public static Encoder writeTyped(Encoder out, Answer answer) {
-        writeHead(out, answer)
+        out.byteValue(answer.kind().ordinal())
+                .varint(answer.rollout())
+                .varint(answer.step())
                 .text(answer.detail())
                 .bool(answer.abstains())
                 .text(answer.baseline())
                 .text(answer.unchecked());
         return writeForecast(out, answer.forecast());
-    }
-
-    private static Encoder writeHead(Encoder out, Answer answer) {
-        return out.byteValue(answer.kind().ordinal()).varint(answer.rollout()).varint(answer.step());
     }
 
     private static Encoder writeForecast(Encoder out, @Nullable ChangeForecast forecast) {
@@ -92,16 +83,10 @@ public final class RolloutCodec {
     }
 
     public static Answer readAnswer(Decoder in) {
-        return readAnswer(in, false);
-    }
 
-    /** Decodes a response, which {@link #writeTyped} has encoded if {@code typed} is true. */
-    public static Answer readAnswer(Decoder in, boolean typed) {
         try {
             Answer.Kind kind = in.enumValue(Answer.Kind.values());
-            Answer read = typed
-                    ? new Answer(kind, in.varint(), in.varint(), in.text(), in.bool(), in.text(), in.text(), null)
-                    : new Answer(kind, in.varint(), in.varint(), in.text());
+            Answer read = new Answer(kind, in.varint(), in.varint(), in.text(), in.bool(), in.text(), in.text(), null);
             return read.kind() == Answer.Kind.ACCEPTED && in.remaining() > 0
                     ? read.withForecast(readForecast(in))
                     : read;

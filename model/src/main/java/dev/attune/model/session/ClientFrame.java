@@ -65,8 +65,7 @@ public sealed interface ClientFrame {
 
         void measured(Measured frame);
 
-        /** Has a default, so that handlers written for an earlier version still compile. */
-        default void startFailed(StartFailed frame) {}
+        void startFailed(StartFailed frame);
     }
 
     /**
@@ -199,7 +198,7 @@ public sealed interface ClientFrame {
 
     /**
      * Says that the process of a subscription ends itself, and not because of a change that it is applying. Before a {@link CloseStream}, it says
-     * that no signal has caused that orderly stop. Only for nodes that take receipts.
+     * that no signal has caused that orderly stop.
      */
     record Exiting(long id) implements ClientFrame {
         @Override
@@ -222,10 +221,8 @@ public sealed interface ClientFrame {
      * @param files names of interest; empty for every file
      * @param resumeAfterRevision the last applied revision; 0 to start with the complete state
      * @param credit how many bytes of updates may be sent before more credit is given
-     * @param votes whether the client understands rollout directives. If false, the node sends none
-     * @param asWritten whether the client resolves placeholders and reads layers itself. If false, the node resolves
-     *     them
-     * @param openWrites those of the last {@link UpdateHeader}; null if the last update had none, or if the session has no receipts
+     * @param votes whether the client takes part in writes and rollouts. If false, it only observes: it gets no directives, and sends no reports
+     * @param openWrites those of the last {@link UpdateHeader}; null if the last update had none
      */
     record Subscribe(
             long id,
@@ -234,47 +231,14 @@ public sealed interface ClientFrame {
             long resumeAfterRevision,
             long credit,
             boolean votes,
-            boolean asWritten,
             @Nullable List<Long> openWrites)
             implements ClientFrame {
-
-        /** Creates a subscription that does not know its open writes. */
-        public Subscribe(
-                long id,
-                InstanceSpec instance,
-                List<String> files,
-                long resumeAfterRevision,
-                long credit,
-                boolean votes,
-                boolean asWritten) {
-            this(id, instance, files, resumeAfterRevision, credit, votes, asWritten, null);
-        }
-        /** Creates a subscription for a client that takes no part in rollouts. */
-        public Subscribe(long id, InstanceSpec instance, List<String> files, long resumeAfterRevision, long credit) {
-            this(id, instance, files, resumeAfterRevision, credit, false, false);
-        }
-
-        /** Creates a subscription whose placeholders the server resolves. */
-        public Subscribe(
-                long id,
-                InstanceSpec instance,
-                List<String> files,
-                long resumeAfterRevision,
-                long credit,
-                boolean votes) {
-            this(id, instance, files, resumeAfterRevision, credit, votes, false);
-        }
 
         public Subscribe {
             files = List.copyOf(files);
             if (resumeAfterRevision < 0)
                 throw new IllegalArgumentException("resumeAfterRevision: " + resumeAfterRevision + " (expected: >= 0)");
             if (credit < 0) throw new IllegalArgumentException("credit: " + credit + " (expected: >= 0)");
-        }
-
-        /** Returns whether the client only observes: it neither votes nor reports. Needs the key status subprotocol. */
-        public boolean isObserver() {
-            return asWritten && !votes;
         }
 
         @Override
@@ -358,7 +322,7 @@ public sealed interface ClientFrame {
      *
      * @param applied true if the release is active, false if it was rejected
      * @param reason the cause of the rejection; empty when applied
-     * @param keys the status of the changed keys; null if the client or the node does not support key statuses
+     * @param keys the status of the changed keys; null if there is none, as for a release that still runs after a rejection
      */
     record FileState(String file, long release, boolean applied, String reason, @Nullable KeyReport keys) {
 
@@ -381,14 +345,8 @@ public sealed interface ClientFrame {
      * An instance's response to a directive of subscription {@code id}.
      *
      * @param id the subscription's id
-     * @param typed whether its fields travel separately, which needs the receipts subprotocol
      */
-    record Answered(long id, Answer answer, boolean typed) implements ClientFrame {
-
-        /** Creates a response that every node can read. */
-        public Answered(long id, Answer answer) {
-            this(id, answer, false);
-        }
+    record Answered(long id, Answer answer) implements ClientFrame {
 
         @Override
         public void accept(Handler handler) {
@@ -417,7 +375,7 @@ public sealed interface ClientFrame {
     }
 
     /**
-     * Reports that an instance could not start. The node responds when it has stored the report. Needs the restarts subprotocol.
+     * Reports that an instance could not start. The node responds when it has stored the report.
      *
      * @param instance an instance that has a subscription in this session
      * @param releases the release of each file that it started with; at most {@link #FILES_MAX}

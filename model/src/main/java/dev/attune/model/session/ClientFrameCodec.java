@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and decodes {@link ClientFrame}. The wire format is stable: numbers are only ever added.
+ * Encodes and decodes {@link ClientFrame}. The wire format is stable: the number of a frame is never reused.
  *
  * <p>Internal: public only for Attune's own modules.
  */
@@ -33,26 +33,16 @@ public final class ClientFrameCodec {
     private static final int CREDIT = 8;
     private static final int CLOSE_STREAM = 9;
     private static final int PING = 10;
-    private static final int SUBSCRIBE = 11;
     private static final int PUBLISH = 12;
     private static final int ROLL_BACK = 13;
     private static final int READ_FILE = 14;
     private static final int REPORT = 15;
-    private static final int ANSWER = 16;
-    /**
-     * A subscription whose client understands directives. It has its own number because older nodes do not support
-     * them.
-     */
-    private static final int SUBSCRIBE_AND_VOTE = 17;
-
     private static final int MEASURED = 18;
-    /** Like {@link #SUBSCRIBE_AND_VOTE}, for a client that also resolves placeholders itself. */
-    private static final int SUBSCRIBE_AS_WRITTEN = 19;
-
+    private static final int SUBSCRIBE = 19;
     private static final int REPORT_WITH_KEYS = 20;
     private static final int OBSERVE = 21;
     private static final int START_FAILED = 22;
-    private static final int TYPED_ANSWER = 23;
+    private static final int ANSWER = 23;
     private static final int RESUME_WITH_OPEN_WRITES = 24;
     private static final int EXITING = 25;
 
@@ -109,11 +99,7 @@ public final class ClientFrameCodec {
             case PING:
                 return new ClientFrame.Ping(id);
             case SUBSCRIBE:
-                return subscribe(id, in, false, false);
-            case SUBSCRIBE_AND_VOTE:
-                return subscribe(id, in, true, false);
-            case SUBSCRIBE_AS_WRITTEN:
-                return subscribe(id, in, true, true);
+                return subscribe(id, in, true, null);
             case PUBLISH:
                 return new ClientFrame.Publish(id, coordinate(in), in.bytes(), in.text(), in.varint());
             case ROLL_BACK:
@@ -125,19 +111,17 @@ public final class ClientFrameCodec {
             case REPORT_WITH_KEYS:
                 return report(id, in, true);
             case OBSERVE:
-                return subscribe(id, in, false, true);
+                return subscribe(id, in, false, null);
             case ANSWER:
                 return new ClientFrame.Answered(id, RolloutCodec.readAnswer(in));
-            case TYPED_ANSWER:
-                return new ClientFrame.Answered(id, RolloutCodec.readAnswer(in, true), true);
             case RESUME_WITH_OPEN_WRITES:
-                return subscribe(id, in, true, true, UpdateHeader.readIds(in));
+                return subscribe(id, in, true, UpdateHeader.readIds(in));
             case START_FAILED:
                 return startFailed(id, in);
             case MEASURED:
                 return new ClientFrame.Measured(id, SignalCodec.readMeasurements(in), SignalCodec.readLines(in));
             default:
-                throw new MalformedException("frame kind: " + kind + " (expected: 1..25)");
+                throw new MalformedException("frame kind: " + kind + " (expected: a known kind)");
         }
     }
 
@@ -149,15 +133,10 @@ public final class ClientFrameCodec {
         return new ClientFrame.OpenWatch(id, range, startRevision, wants, in.varint());
     }
 
-    private static ClientFrame subscribe(long id, Decoder in, boolean votes, boolean asWritten) {
-        return subscribe(id, in, votes, asWritten, null);
-    }
-
-    private static ClientFrame subscribe(
-            long id, Decoder in, boolean votes, boolean asWritten, @Nullable List<Long> openWrites) {
+    private static ClientFrame subscribe(long id, Decoder in, boolean votes, @Nullable List<Long> openWrites) {
         InstanceSpec instance = ConfigCodec.readInstance(in);
         List<String> files = readNames(in, "files", FILE_NAMES_MAX);
-        return new ClientFrame.Subscribe(id, instance, files, in.varint(), in.varint(), votes, asWritten, openWrites);
+        return new ClientFrame.Subscribe(id, instance, files, in.varint(), in.varint(), votes, openWrites);
     }
 
     private static ClientFrame report(long id, Decoder in, boolean withKeys) {
@@ -268,10 +247,9 @@ public final class ClientFrameCodec {
 
         @Override
         public void subscribe(ClientFrame.Subscribe frame) {
-            int voting = frame.asWritten() ? SUBSCRIBE_AS_WRITTEN : SUBSCRIBE_AND_VOTE;
             List<Long> openWrites = frame.openWrites();
             if (openWrites != null) UpdateHeader.writeIds(head(RESUME_WITH_OPEN_WRITES, frame), openWrites);
-            else head(frame.votes() ? voting : frame.isObserver() ? OBSERVE : SUBSCRIBE, frame);
+            else head(frame.votes() ? SUBSCRIBE : OBSERVE, frame);
             ConfigCodec.write(out, frame.instance());
             out.varint(frame.files().size());
             for (String file : frame.files()) out.text(file);
@@ -326,8 +304,7 @@ public final class ClientFrameCodec {
 
         @Override
         public void answered(ClientFrame.Answered frame) {
-            if (frame.typed()) RolloutCodec.writeTyped(head(TYPED_ANSWER, frame), frame.answer());
-            else RolloutCodec.write(head(ANSWER, frame), frame.answer());
+            RolloutCodec.write(head(ANSWER, frame), frame.answer());
         }
 
         @Override

@@ -127,7 +127,7 @@ public sealed interface ServerFrame {
      * An update of subscription {@code id}, in the format of {@code ConfigCodec}. All subscribers receive the same
      * bytes.
      *
-     * @param header null unless the subscription votes, and the session has receipts
+     * @param header null unless the subscription votes
      */
     record Config(long id, @Nullable UpdateHeader header, Bytes encoded) implements ServerFrame {
 
@@ -147,7 +147,7 @@ public sealed interface ServerFrame {
      *
      * @param revision the store revision at the time of the response
      * @param created whether the call created the release
-     * @param warnings empty unless the session has receipts
+     * @param warnings the warnings and notes of a write
      */
     record Released(long id, long revision, boolean created, Release release, List<String> warnings)
             implements ServerFrame {

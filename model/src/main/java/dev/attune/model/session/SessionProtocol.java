@@ -1,8 +1,5 @@
 package dev.attune.model.session;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-
 /**
  * The names and limits of the session protocol between the SDK and a node. Sizes are in bytes.
  *
@@ -26,45 +23,17 @@ import org.jspecify.annotations.Nullable;
  * retries the pending calls until their deadlines. This is why any node can take over from any other.
  *
  * <p>The protocol grows in two ways. A new frame or field needs a new subprotocol, which the WebSocket handshake
- * negotiates. An optional notice is a failure frame with a reserved id, which earlier clients ignore.
+ * negotiates. An optional notice is a failure frame with a reserved id, which a client that does not know it ignores.
  */
 public final class SessionProtocol {
     /** The path of the session endpoint. */
     public static final String PATH = "/api/v1/session";
 
     /** The WebSocket subprotocol. An incompatible protocol change needs a new name. */
-    public static final String SUBPROTOCOL = "attune.v1";
-
-    /** The subprotocol that adds subscriptions with unresolved placeholders to {@link #SUBPROTOCOL}. */
-    public static final String SUBPROTOCOL_AS_WRITTEN = "attune.v1.written";
-    /** The subprotocol that adds key statuses and observers to {@link #SUBPROTOCOL_AS_WRITTEN}. */
-    public static final String SUBPROTOCOL_KEY_STATUS = "attune.v1.status";
-    /** The subprotocol that adds restarts and reports of failed starts to {@link #SUBPROTOCOL_KEY_STATUS}. */
-    public static final String SUBPROTOCOL_RESTARTS = "attune.v1.restarts";
-    /** The subprotocol that adds the directive {@code DRY_RUN} and the baselines of restarts to {@link #SUBPROTOCOL_RESTARTS}. */
-    public static final String SUBPROTOCOL_DRY_RUNS = "attune.v1.dry-runs";
-
-    /** The subprotocol that adds forecasts, forced restarts and notes on what a restart left unchecked to {@link #SUBPROTOCOL_DRY_RUNS}. */
-    public static final String SUBPROTOCOL_OUTCOMES = "attune.v1.outcomes";
-
-    /** The subprotocol that adds receipts, typed responses, updates that refer to a proposal, and the warnings of writes to {@link #SUBPROTOCOL_OUTCOMES}. */
-    public static final String SUBPROTOCOL_RECEIPTS = "attune.v1.receipts";
-
-    /** All subprotocols, the preferred one first. */
-    public static final List<String> SUBPROTOCOLS = List.of(
-            SUBPROTOCOL_RECEIPTS,
-            SUBPROTOCOL_OUTCOMES,
-            SUBPROTOCOL_DRY_RUNS,
-            SUBPROTOCOL_RESTARTS,
-            SUBPROTOCOL_KEY_STATUS,
-            SUBPROTOCOL_AS_WRITTEN,
-            SUBPROTOCOL);
+    public static final String SUBPROTOCOL = "attune.v1.receipts";
 
     /** The maximum size of a client frame. The largest file fits into one frame. */
     public static final int CLIENT_FRAME_BYTES_MAX = 3 * 1024 * 1024;
-
-    /** The frame limit of nodes without {@link #SUBPROTOCOL_AS_WRITTEN}, which close the session on a larger frame. */
-    public static final int EARLIER_CLIENT_FRAME_BYTES_MAX = 2 * 1024 * 1024;
 
     /** The maximum size of a client message. */
     public static final int CLIENT_MESSAGE_BYTES_MAX = 4 * 1024 * 1024;
@@ -83,8 +52,7 @@ public final class SessionProtocol {
 
     /**
      * A reserved id for a failure frame that carries a notice instead of an error. The message is the leader's
-     * {@code host:port}. A node sends this notice when it forwards many writes, and only with
-     * {@link #SUBPROTOCOL_AS_WRITTEN}. A client may ignore it.
+     * {@code host:port}. A node sends this notice when it forwards many writes. A client may ignore it.
      */
     public static final long LEADER_HINT_ID = Long.MAX_VALUE;
 
@@ -112,29 +80,4 @@ public final class SessionProtocol {
     public static final String CATCHING_UP = "it is catching up with the leader";
 
     private SessionProtocol() {}
-
-    /** Returns whether a subprotocol has the features of {@link #SUBPROTOCOL_KEY_STATUS}. */
-    public static boolean hasKeyStatus(@Nullable String subprotocol) {
-        return SUBPROTOCOL_KEY_STATUS.equals(subprotocol) || hasRestarts(subprotocol);
-    }
-
-    /** Returns whether a subprotocol has the features of {@link #SUBPROTOCOL_RESTARTS}. */
-    public static boolean hasRestarts(@Nullable String subprotocol) {
-        return SUBPROTOCOL_RESTARTS.equals(subprotocol) || hasDryRuns(subprotocol);
-    }
-
-    /** Returns whether a subprotocol has the features of {@link #SUBPROTOCOL_DRY_RUNS}. */
-    public static boolean hasDryRuns(@Nullable String subprotocol) {
-        return SUBPROTOCOL_DRY_RUNS.equals(subprotocol) || hasOutcomes(subprotocol);
-    }
-
-    /** Returns whether a subprotocol has the features of {@link #SUBPROTOCOL_OUTCOMES}. */
-    public static boolean hasOutcomes(@Nullable String subprotocol) {
-        return SUBPROTOCOL_OUTCOMES.equals(subprotocol) || hasReceipts(subprotocol);
-    }
-
-    /** Returns whether a subprotocol has the features of {@link #SUBPROTOCOL_RECEIPTS}. */
-    public static boolean hasReceipts(@Nullable String subprotocol) {
-        return SUBPROTOCOL_RECEIPTS.equals(subprotocol);
-    }
 }

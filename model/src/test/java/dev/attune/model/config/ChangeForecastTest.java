@@ -31,14 +31,4 @@ class ChangeForecastTest {
                             new Decoder(RolloutCodec.write(new Encoder(), sent).toBytes())))
                     .isEqualTo(sent);
     }
-
-    @Test
-    void earlierNode_getsAnAbstentionForAPartialCheck() {
-        assertThat(ACCEPTED.withForecast(ChangeForecast.of(List.of(LIVE))).withoutForecast())
-                .isEqualTo(ACCEPTED);
-        assertThat(ACCEPTED.withForecast(ChangeForecast.of(List.of(LIVE, UNCHECKED)))
-                        .withoutForecast()
-                        .findAbstention())
-                .contains("unsafe");
-    }
 }

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 final class ClientFrameLimitsTest {
     @Test
     void subscriptionWithTooManyFileNames_isRefused() {
-        ClientFrame frame =
-                new ClientFrame.Subscribe(1, InstanceSpec.of("i", "prod", "a"), Collections.nCopies(10_001, "f"), 0, 0);
+        ClientFrame frame = new ClientFrame.Subscribe(
+                1, InstanceSpec.of("i", "prod", "a"), Collections.nCopies(10_001, "f"), 0, 0, true, null);
 
         assertThatThrownBy(() -> transfer(frame)).hasMessage("files: 10001 (expected: <= 10000)");
     }

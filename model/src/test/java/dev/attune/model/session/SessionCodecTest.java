@@ -8,6 +8,8 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.RequestId;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.config.KeyReport;
+import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.Release;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.KeyRange;
@@ -50,22 +52,32 @@ class SessionCodecTest {
                 new ClientFrame.CloseStream(7),
                 new ClientFrame.Exiting(7),
                 new ClientFrame.Ping(0),
-                new ClientFrame.Subscribe(8, InstanceSpec.of("i", "prod", "orders"), List.of("a", "b"), 4, 10),
+                new ClientFrame.Subscribe(
+                        8, InstanceSpec.of("i", "prod", "orders"), List.of("a", "b"), 4, 10, false, null),
                 new ClientFrame.Publish(9, FILE, Bytes.utf8("a=1"), "why", 0),
                 new ClientFrame.RollBack(10, FILE, 3, "", 4),
                 new ClientFrame.ReadFile(11, FILE, 0),
-                new ClientFrame.Subscribe(12, InstanceSpec.of("i", "prod", "orders"), List.of(), 0, 1, true),
-                new ClientFrame.Subscribe(13, InstanceSpec.of("i", "prod", "orders"), List.of(), 0, 1, true, true),
+                new ClientFrame.Subscribe(13, InstanceSpec.of("i", "prod", "orders"), List.of(), 0, 1, true, null),
                 new ClientFrame.Report(
                         8, List.of(new ClientFrame.FileState("a.yaml", 3, false, "too large")), List.of("pool.size")),
                 new ClientFrame.Subscribe(
-                        12, InstanceSpec.of("a", "prod", "orders"), List.of(), 5, 100, true, true, List.of(-1L)),
+                        12, InstanceSpec.of("a", "prod", "orders"), List.of(), 5, 100, true, List.of(-1L)),
                 new ClientFrame.Answered(
-                        12,
-                        new Answer(Answer.Kind.APPLIED, 7, 3, "abstains: only text", false, "", "health", null),
-                        true),
+                        12, new Answer(Answer.Kind.APPLIED, 7, 3, "abstains: only text", false, "", "health", null)),
                 new ClientFrame.Answered(12, Answer.abstain(new Directive(Directive.Kind.COMMIT, 7, 4, 42), "paused")),
                 new ClientFrame.Answered(12, new Answer(Answer.Kind.REJECTED, 7, 3, "not a number")),
+                new ClientFrame.Report(
+                        8,
+                        List.of(new ClientFrame.FileState(
+                                "a.yaml",
+                                3,
+                                true,
+                                "",
+                                new KeyReport(
+                                        List.of(new KeyStatus("pool.size", KeyStatus.Effect.LIVE)), List.of(), 0))),
+                        List.of()),
+                new ClientFrame.StartFailed(
+                        14, InstanceSpec.of("i", "prod", "orders"), Map.of("a.yaml", 3L), "no pool"),
                 new ClientFrame.Measured(
                         13,
                         List.of(
@@ -94,6 +106,7 @@ class SessionCodecTest {
                 new ServerFrame.Pong(0),
                 new ServerFrame.Config(4, Bytes.utf8("c")),
                 new ServerFrame.Released(5, 10, true, release),
+                new ServerFrame.Released(5, 10, true, release, List.of("a warning")),
                 new ServerFrame.Directed(6, new Directive(Directive.Kind.PREPARE, 7, 3, 41), Bytes.utf8("update")),
                 new ServerFrame.Directed(
                         6, new Directive(Directive.Kind.RESTART, 7, 4, 42).withBaseline("healthy"), Bytes.EMPTY),

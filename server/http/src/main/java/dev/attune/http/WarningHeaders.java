@@ -19,7 +19,7 @@ final class WarningHeaders {
         List<CodedWarning> coded = warnings.list();
         Reply described = reply;
         if (withNotes) for (String each : warnings.listNotes()) described = addNote(described, each);
-        // Earlier clients read no other header.
+        // The API also promises this warning as a note.
         for (CodedWarning each : coded)
             if (each.code().equals(WarningCode.NODE_UNREACHABLE.word())) described = addNote(described, each.message());
         return coded.isEmpty() ? described : addCoded(described, warnings);

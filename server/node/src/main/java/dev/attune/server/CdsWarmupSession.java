@@ -41,7 +41,7 @@ final class CdsWarmupSession {
                             .setPort(port)
                             .setURI(SessionProtocol.PATH)
                             .setAllowOriginHeader(false)
-                            .addSubProtocol(SessionProtocol.SUBPROTOCOL_AS_WRITTEN)
+                            .addSubProtocol(SessionProtocol.SUBPROTOCOL)
                             .addHeader("Authorization", "Bearer " + token))
                     .await(WAIT_SECONDS, TimeUnit.SECONDS);
             call(socket);

@@ -48,7 +48,7 @@ final class SimulatedInstances implements Connector.Receiver {
                     "",
                     ip,
                     Map.of("zone", "zone-" + i % 3));
-            frames.add(new ClientFrame.Subscribe(i + 1L, spec, List.of(), 0, CREDIT_BYTES, true, false));
+            frames.add(new ClientFrame.Subscribe(i + 1L, spec, List.of(), 0, CREDIT_BYTES, true, null));
         }
         send(frames);
     }

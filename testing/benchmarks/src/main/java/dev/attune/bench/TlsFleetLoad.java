@@ -221,7 +221,7 @@ final class TlsFleetLoad {
         @Override
         protected ClientFrame open(long streamId) {
             configured = false;
-            return new ClientFrame.Subscribe(streamId, instance, List.of(), 0, CREDIT_BYTES, true, false);
+            return new ClientFrame.Subscribe(streamId, instance, List.of(), 0, CREDIT_BYTES, true, null);
         }
 
         @Override

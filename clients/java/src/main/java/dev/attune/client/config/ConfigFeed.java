@@ -109,8 +109,7 @@ final class ConfigFeed extends Stream {
         this.decisions = new DecisionQueue(resources.listeners());
         this.current = ConfigSnapshot.none(files, resources.layers());
         this.offered = current;
-        this.restarts = new RestartPart(
-                instance.canRestart(), role, reporter, decisions, this::applyDeferred, this::supportsOutcomes);
+        this.restarts = new RestartPart(instance.canRestart(), role, reporter, decisions, this::applyDeferred);
         this.rollouts = new RolloutPart(
                 voting,
                 restarts,
@@ -134,14 +133,9 @@ final class ConfigFeed extends Stream {
     }
 
     private void say(Answer answer) {
-        // An older node would show a baseline as a key that is not in effect.
-        Answer readable = answer.kind() == Answer.Kind.RESTART_NEEDED && !supportsBaselines()
-                ? new Answer(answer.kind(), answer.rollout(), answer.step(), "")
-                : answer;
-        Answer sent = supportsOutcomes() ? readable : readable.withoutForecast();
         // The statuses of the keys go with the receipt, so the node has them when the writer hears the outcome.
         if (Directive.Kind.COMMIT.takes(answer.kind())) sendStatus(session.nanoTime());
-        session.say(this, id -> new ClientFrame.Answered(id, sent, supportsReceipts()));
+        session.say(this, id -> new ClientFrame.Answered(id, answer));
     }
 
     /** A supervisor hands whole files to its program, so it cannot hold single keys back. */
@@ -188,7 +182,7 @@ final class ConfigFeed extends Stream {
     private void sendStatus(long nowNanos) {
         if (role == SubscriptionRole.OBSERVER || !reporter.isDue() || nowNanos - reportedNanos < REPORT_NANOS) return;
         reportedNanos = nowNanos;
-        session.say(this, id -> reporter.take(id, supportsKeyStatus()));
+        session.say(this, reporter::take);
     }
 
     Config.Registration guard(ConfigGuard guard) {
@@ -274,18 +268,11 @@ final class ConfigFeed extends Stream {
         SnapshotStore store = resources.store();
         if (store != null && store.isSignedWithFormer()) keep(pin);
         // A client on the offline cache requests the complete state, so that it gets a response even if nothing
-        // changed. So does a client whose placeholders an older node resolved, because this node leaves that to the
-        // client.
-        boolean votes = isVoter();
-        // An older node sends content as written only to clients that vote.
-        boolean asWritten = votes ? isAsWritten() : supportsKeyStatus();
-        boolean whole = now.source() != ConfigSource.CENTRE || isRestored() || (asWritten && !now.isAsWritten());
+        // changed.
+        boolean whole = now.source() != ConfigSource.CENTRE || isRestored();
         long after = whole || draining || failure != null ? 0 : now.revision();
-        List<Long> open = after > 0 && supportsReceipts()
-                ? now.openWrites().map(List::copyOf).orElse(null)
-                : null;
-        return new ClientFrame.Subscribe(
-                streamId, instance, files, after, UpdateDecoder.WINDOW_BYTES, votes, asWritten, open);
+        List<Long> open = after > 0 ? now.openWrites().map(List::copyOf).orElse(null) : null;
+        return new ClientFrame.Subscribe(streamId, instance, files, after, UpdateDecoder.WINDOW_BYTES, isVoter(), open);
     }
 
     /**
@@ -305,11 +292,9 @@ final class ConfigFeed extends Stream {
     /** An application may serve requests for a long time yet, and must get a kill switch. A supervisor begins no further reload. */
     @Override
     protected void stopVoting() {
-        // An older node has no observers.
-        boolean observes = role == SubscriptionRole.INSTANCE && (supportsKeyStatus() || !session.isConnected());
         session.close(this);
         draining = true;
-        if (observes && !closed) session.open(this);
+        if (role == SubscriptionRole.INSTANCE && !closed) session.open(this);
     }
 
     @Override
@@ -600,7 +585,7 @@ final class ConfigFeed extends Stream {
     private void deliver(Notification notification) {
         ConfigChange change = restarts.takeWithDeferred(notification.change);
         undoing = notification.back;
-        if (supportsRestarts() && restarts.defer(change, rollouts.isDecided(change.before(), change.after()))) return;
+        if (isOpen() && restarts.defer(change, rollouts.isDecided(change.before(), change.after()))) return;
         applyAndReport(new Notification(change, notification.back, notification.generation));
     }
 
@@ -627,7 +612,7 @@ final class ConfigFeed extends Stream {
 
     /** See {@link Config#reportStartFailure}. */
     boolean reportStartFailure(Throwable failure) {
-        if (closed || !supportsRestarts()) return false;
+        if (closed || !isOpen()) return false;
 
         return session.submit(new StartFailureCall(instance, current, maskValues(StartFailureCall.describe(failure))))
                 .join();

@@ -119,15 +119,11 @@ public final class ConfigSnapshot {
             FileContent file = files.get(name);
             Map<String, String> keys = file == null ? null : file.keys();
             if (file == null || keys == null) continue;
-            // A file without layers was resolved by the node, so whatever looks like a placeholder is literal text.
+            // A file without layers, as in an old offline cache, is resolved already: what looks like a placeholder is
+            // text.
             merged.add(file.layers().isEmpty() ? Layers.escape(keys) : keys);
         }
         return merged;
-    }
-
-    /** Whether all files arrived with their placeholders unresolved. */
-    boolean isAsWritten() {
-        return received.values().stream().noneMatch(file -> file.layers().isEmpty());
     }
 
     /** Returns an empty snapshot. */

@@ -3,6 +3,7 @@ package dev.attune.client.config;
 import dev.attune.client.session.Connector;
 import dev.attune.client.session.Session;
 import dev.attune.client.session.SessionOptions;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigCodec;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
@@ -79,7 +80,6 @@ public final class InMemoryConfig implements AutoCloseable {
         @Override
         public CompletableFuture<Connection> connect(URI endpoint, Receiver receiver) {
             program = receiver;
-            receiver.takesAsWritten();
             say(new ServerFrame.Hello("in-memory", "in-memory", "", 0, 1));
             return CompletableFuture.completedFuture(this);
         }
@@ -89,7 +89,10 @@ public final class InMemoryConfig implements AutoCloseable {
             byte[] frames = new byte[message.remaining()];
             message.get(frames);
             FrameBatch.read(frames, 0, frames.length, in -> {
-                if (!(ClientFrameCodec.decode(in) instanceof ClientFrame.Subscribe subscribe)) return;
+                ClientFrame frame = ClientFrameCodec.decode(in);
+                if (frame instanceof ClientFrame.StartFailed)
+                    say(new ServerFrame.Failure(frame.id(), ErrorCode.FAILED_PRECONDITION, "there is no server", 0));
+                if (!(frame instanceof ClientFrame.Subscribe subscribe)) return;
                 subscription = subscribe.id();
                 send(first);
             });

@@ -200,12 +200,8 @@ final class Reporter {
         return due.get();
     }
 
-    /**
-     * Returns the report to send now.
-     *
-     * @param withKeys whether the node supports key statuses
-     */
-    synchronized ClientFrame.Report take(long stream, boolean withKeys) {
+    /** Returns the report to send now. */
+    synchronized ClientFrame.Report take(long stream) {
         due.set(false);
         List<String> keys = new ArrayList<>();
         for (String key = unreported.poll(); key != null; key = unreported.poll()) {
@@ -216,8 +212,8 @@ final class Reporter {
             }
         }
         List<ClientFrame.FileState> files = new ArrayList<>();
-        for (ClientFrame.FileState each : withKeys ? statesWithKeys() : states.values()) {
-            // The release that still runs precedes the rejected one. An older node keeps only the last state of a file.
+        for (ClientFrame.FileState each : statesWithKeys()) {
+            // The release that still runs precedes the rejected one.
             FileContent kept = restores && !each.applied() ? running.get(each.file()) : null;
             if (kept != null) files.add(new ClientFrame.FileState(each.file(), kept.release(), true, ""));
             files.add(each);

@@ -11,7 +11,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +38,6 @@ final class RestartPart {
     private final Reporter reporter;
     private final Executor decisions;
     private final Consumer<ConfigChange> apply;
-    private final BooleanSupplier sendsNotes;
     // The rollouts that restart this very process whatever its keys say. The next process knows none of them.
     private final Set<Long> forcing = new HashSet<>();
     // Whether the directive that is being handled belongs to one of those.
@@ -65,21 +63,18 @@ final class RestartPart {
      * Creates the part.
      *
      * @param apply applies a deferred change
-     * @param sendsNotes whether the node understands {@link Answer#withUnchecked}
      */
     RestartPart(
             boolean restartable,
             SubscriptionRole role,
             Reporter reporter,
             Executor decisions,
-            Consumer<ConfigChange> apply,
-            BooleanSupplier sendsNotes) {
+            Consumer<ConfigChange> apply) {
         this.restartable = restartable;
         this.role = role;
         this.reporter = reporter;
         this.decisions = decisions;
         this.apply = apply;
-        this.sendsNotes = sendsNotes;
     }
 
     /** Returns whether a restart ends this process. */
@@ -126,7 +121,7 @@ final class RestartPart {
         String note = health.describeUnchecked(directive.baseline()).map(mask).orElse("");
         if (!note.isEmpty())
             LOG.log(System.Logger.Level.WARNING, "restarted by rollout " + directive.rollout() + ", but " + note);
-        return sendsNotes.getAsBoolean() ? success.withUnchecked(note) : success;
+        return success.withUnchecked(note);
     }
 
     private Answer fail(Directive directive, String reason) {

@@ -4,6 +4,7 @@ import dev.attune.client.websocket.Dial;
 import dev.attune.client.websocket.NotUpgradedException;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.session.SessionProtocol;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes why a connection to a node failed. The messages never contain a credential. */
 final class ConnectFailureMessages {
+    static final String EXPECTED_PROTOCOL = " (expected: an Attune server that supports " + SessionProtocol.SUBPROTOCOL
+            + "; upgrade the nodes before their clients)";
+
     private static final String TIMED_OUT = "no answer in time";
 
     private ConnectFailureMessages() {}
@@ -41,6 +45,7 @@ final class ConnectFailureMessages {
 
     private static String explain(int status) {
         return switch (status) {
+            case 400 -> EXPECTED_PROTOCOL;
             case 426 -> " (a proxy must forward the headers Upgrade and Connection)";
             case 502, 504 -> " (a proxy got no response from the node)";
             default -> " (expected: an Attune server)";

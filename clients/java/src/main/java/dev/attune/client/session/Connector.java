@@ -23,23 +23,6 @@ public interface Connector {
 
     /** Receives the events of a connection. Called by one thread at a time, and must not block. */
     interface Receiver {
-        /** Reports that the node can send files with unresolved placeholders. Called before any message, or never. */
-        default void takesAsWritten() {}
-
-        /** Reports that the node supports key statuses and observers. Called before any message, or never. */
-        default void takesKeyStatus() {}
-
-        /** Reports that the node supports restarts and reports of failed starts. Called before any message, or never. */
-        default void takesRestarts() {}
-
-        /** Reports that the node passes the health before a restart on to the next process. Called before any message, or never. */
-        default void takesBaselines() {}
-
-        /** Reports that the node understands notes on what a restart left unchecked. Called before any message, or never. */
-        default void takesOutcomes() {}
-
-        /** Reports that the node supports receipts. */
-        default void takesReceipts() {}
 
         /** Returns whether handling the latest message may run application code, which could block. */
         default boolean mayBlock() {

@@ -68,7 +68,7 @@ public final class Goodbye {
     }
 
     private void sayExiting(Stream voter) {
-        if (voter.supportsReceipts()) session.say(voter, ClientFrame.Exiting::new);
+        session.say(voter, ClientFrame.Exiting::new);
     }
 
     /** Closes the session's streams, and waits up to a second until the node has seen that. */

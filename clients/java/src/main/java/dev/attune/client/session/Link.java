@@ -43,12 +43,6 @@ final class Link implements Connector.Receiver {
     private volatile boolean handingOut;
     private volatile Connector.@Nullable Connection connection;
     private volatile boolean ready;
-    private volatile boolean asWritten;
-    private volatile boolean keyStatus;
-    private volatile boolean restarts;
-    private volatile boolean baselines;
-    private volatile boolean outcomes;
-    private volatile boolean receipts;
     private volatile List<String> predecessors = List.of();
     private volatile String nodeId = "";
     private volatile OptionalLong staleSinceNanos = OptionalLong.empty();
@@ -141,62 +135,6 @@ final class Link implements Connector.Receiver {
     /** Returns whether the link was ever ready, even if it is closed now. */
     boolean wasReady() {
         return ready;
-    }
-
-    @Override
-    public void takesAsWritten() {
-        asWritten = true;
-    }
-
-    /** Returns whether the node can send files with unresolved placeholders. */
-    boolean isAsWritten() {
-        return asWritten;
-    }
-
-    @Override
-    public void takesKeyStatus() {
-        asWritten = true;
-        keyStatus = true;
-    }
-
-    @Override
-    public void takesRestarts() {
-        restarts = true;
-    }
-
-    @Override
-    public void takesBaselines() {
-        baselines = true;
-    }
-
-    @Override
-    public void takesOutcomes() {
-        outcomes = true;
-    }
-
-    boolean supportsOutcomes() {
-        return outcomes;
-    }
-
-    @Override
-    public void takesReceipts() {
-        receipts = true;
-    }
-
-    boolean supportsReceipts() {
-        return receipts;
-    }
-
-    boolean supportsBaselines() {
-        return baselines;
-    }
-
-    boolean supportsRestarts() {
-        return restarts;
-    }
-
-    boolean supportsKeyStatus() {
-        return keyStatus;
     }
 
     long queuedBytes() {

@@ -94,7 +94,14 @@ public final class Session implements AutoCloseable {
             call.failed(ErrorCode.OVERLOADED, "too many calls are unanswered: " + options.inFlightMax());
             return call;
         }
-        if (isRefused(call, SessionProtocol.CLIENT_FRAME_BYTES_MAX)) return call;
+        if (call.bytes.length > SessionProtocol.CLIENT_FRAME_BYTES_MAX) {
+            if (calls.take(call))
+                call.failed(
+                        ErrorCode.TOO_LARGE,
+                        "request: " + call.bytes.length + " bytes (expected: <= "
+                                + SessionProtocol.CLIENT_FRAME_BYTES_MAX + ")");
+            return call;
+        }
         if (!move.holds(call)) send(call);
         wake.run();
         return call;
@@ -105,17 +112,7 @@ public final class Session implements AutoCloseable {
         if (current != null && current.isReady()) sendOn(current, call);
     }
 
-    private boolean isRefused(Call<?> call, int bytesMax) {
-        if (call.bytes.length <= bytesMax) return false;
-        if (calls.take(call))
-            call.failed(
-                    call.endAttempts() ? ErrorCode.OUTCOME_UNKNOWN : ErrorCode.TOO_LARGE,
-                    "request: " + call.bytes.length + " bytes (expected: <= " + bytesMax + ")");
-        return true;
-    }
-
     private void sendOn(Link current, Call<?> call) {
-        if (!current.isAsWritten() && isRefused(call, SessionProtocol.EARLIER_CLIENT_FRAME_BYTES_MAX)) return;
         if (call.startAttempt(current)) current.send(call.bytes);
     }
 

@@ -43,40 +43,9 @@ public abstract class Stream {
     /** Returns the frame that opens the stream, resuming after what was already received. */
     protected abstract ClientFrame open(long streamId);
 
-    /** Returns whether the node that the stream is open on can send files with unresolved placeholders. */
-    protected final boolean isAsWritten() {
-        Link on = openOn;
-        return on != null && on.isAsWritten();
-    }
-
-    /** Returns whether the node that the stream is open on supports key statuses and observers. */
-    protected final boolean supportsKeyStatus() {
-        Link on = openOn;
-        return on != null && on.supportsKeyStatus();
-    }
-
-    /** Returns whether the node that the stream is open on supports restarts. */
-    protected final boolean supportsRestarts() {
-        Link on = openOn;
-        return on != null && on.supportsRestarts();
-    }
-
-    /** Returns whether the node that the stream is open on passes the health before a restart on to the next process. */
-    protected final boolean supportsBaselines() {
-        Link on = openOn;
-        return on != null && on.supportsBaselines();
-    }
-
-    /** Returns whether the node that the stream is open on understands notes on what a restart left unchecked. */
-    protected final boolean supportsOutcomes() {
-        Link on = openOn;
-        return on != null && on.supportsOutcomes();
-    }
-
-    /** Returns whether the node that the stream is open on supports receipts. */
-    protected final boolean supportsReceipts() {
-        Link on = openOn;
-        return on != null && on.supportsReceipts();
+    /** Returns whether the stream was opened on a node, and has been neither refused nor closed since. */
+    protected final boolean isOpen() {
+        return openOn != null;
     }
 
     /** Returns whether the stream can continue in a restored cluster, whose revisions may be lower. */

@@ -39,12 +39,12 @@ public final class WebSocketConnector implements Connector {
      * @param tls the TLS context; null for the JDK's default
      */
     public WebSocketConnector(Supplier<@Nullable String> token, Duration timeout, @Nullable SSLContext tls) {
-        List<String> subprotocols = SessionProtocol.SUBPROTOCOLS;
+
         this.dial = new Dial(
                 timeout,
                 tls,
                 ProxySelector.getDefault(),
-                subprotocols,
+                List.of(SessionProtocol.SUBPROTOCOL),
                 SessionProtocol.SERVER_MESSAGE_BYTES_MAX,
                 workers);
         this.token = token;
@@ -85,16 +85,9 @@ public final class WebSocketConnector implements Connector {
             if (socket.subprotocol().isEmpty()) {
                 socket.close();
                 throw new AttuneException(
-                        ErrorCode.FAILED_PRECONDITION,
-                        "subprotocol: none (expected: " + SessionProtocol.SUBPROTOCOL
-                                + "; is this an Attune server of this version?)");
+                        ErrorCode.FAILED_PRECONDITION, "subprotocol: none" + ConnectFailureMessages.EXPECTED_PROTOCOL);
             }
-            if (socket.subprotocol().equals(SessionProtocol.SUBPROTOCOL_AS_WRITTEN)) receiver.takesAsWritten();
-            if (SessionProtocol.hasKeyStatus(socket.subprotocol())) receiver.takesKeyStatus();
-            if (SessionProtocol.hasRestarts(socket.subprotocol())) receiver.takesRestarts();
-            if (SessionProtocol.hasDryRuns(socket.subprotocol())) receiver.takesBaselines();
-            if (SessionProtocol.hasOutcomes(socket.subprotocol())) receiver.takesOutcomes();
-            if (SessionProtocol.hasReceipts(socket.subprotocol())) receiver.takesReceipts();
+
             connected.complete(new Outbound(socket));
             socket.listen();
         } catch (IOException | RuntimeException | Error e) {

@@ -25,17 +25,16 @@ final class ExpiredCallTest {
     @Test
     void writeThatExpiresDuringAReconnection_isNotSentAfterItsFailure() {
         session.tick();
-        // This call fails when it is about to be sent, which gives the timer its turn before the next call.
-        keys.put(Bytes.utf8("key"), Bytes.wrap(new byte[2 << 20])).whenComplete((result, failure) -> {
-            nanos.addAndGet(Duration.ofSeconds(1).toNanos());
-            session.tick();
-        });
-        var expired = keys.put(Bytes.utf8("key"), Bytes.EMPTY);
+        Call<?> expired = (Call<?>) keys.put(Bytes.utf8("key"), Bytes.EMPTY);
+        nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+        session.tick();
 
+        // The connection's thread may have listed the call before the timer ended it.
+        assertThat(expired.startAttempt((Link) members.open.get(0).receiver())).isFalse();
         members.greet();
 
         assertFailure(expired, ErrorCode.DEADLINE_EXCEEDED);
-        assertThat(members.sent).doesNotContain("a2");
+        assertThat(members.sent).doesNotContain("a1");
     }
 
     @Test

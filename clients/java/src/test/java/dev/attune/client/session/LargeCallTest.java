@@ -27,19 +27,8 @@ final class LargeCallTest {
     }
 
     @Test
-    void memberOfTheEarlierRelease_isNotSentWhatItWouldEndTheSessionFor() {
-        var large = keys.put(Bytes.utf8("key"), Bytes.wrap(new byte[2 << 20]));
-        keys.put(Bytes.utf8("key"), Bytes.EMPTY);
+    void member_isSentTheSizeOfTheLargestFile_andNotMuchMore() {
 
-        members.greet();
-
-        assertThat(members.sent).containsExactly("a2");
-        assertTooLarge(large);
-    }
-
-    @Test
-    void memberOfThisRelease_isSentTheSizeOfTheLargestFile_andNotMuchMore() {
-        members.open.get(0).receiver().takesAsWritten();
         members.greet();
 
         keys.put(Bytes.utf8("key"), Bytes.wrap(new byte[2 << 20]));

@@ -79,7 +79,7 @@ final class DocumentReader {
         return written;
     }
 
-    /** Reads a file from an older node or offline cache, which has only the resolved keys. */
+    /** Reads a file from an old offline cache, which has only the resolved keys. */
     private List<PropertyDocument> asResolved(FileContent content) {
         if (content.keys() == null || content.keys().isEmpty()) return List.of();
         Coordinate file = new Coordinate(environment, application, content.cluster(), content.file());

@@ -1,7 +1,6 @@
 package dev.attune.server.session;
 
 import dev.attune.access.Principal;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.RequestWarnings;
 import dev.attune.http.WorkerPool;
 import dev.attune.http.memory.MemoryBudget;
@@ -119,7 +118,7 @@ final class ServerSession implements ClientFrame.Handler {
         this.planner = new BatchingExecutor(
                 new OrderedExecutor(services.workers(), e -> LOG.error("event=session-call-failed", e)),
                 COMMIT_BATCH_MAX);
-        this.notices = new TopologyNotices(services.topology(), outbox, socket.subProtocol());
+        this.notices = new TopologyNotices(services.topology(), outbox);
     }
 
     /** @param onClose runs when the connection has closed */
@@ -287,7 +286,7 @@ final class ServerSession implements ClientFrame.Handler {
         WriteOptions options = new WriteOptions(frame.message(), frame.base());
         RequestWarnings warnings = new RequestWarnings();
         startFileCall(frame.id(), () -> onWorker(() -> warnings.collect(() -> {
-                    if (sendsWarnings()) publisher.checkRollback(principal, frame.file(), frame.release(), true);
+                    publisher.checkRollback(principal, frame.file(), frame.release(), true);
                     return awaitOutcome(
                             frame.id(), publisher.rollback(principal, frame.file(), frame.release(), options));
                 }))
@@ -300,9 +299,7 @@ final class ServerSession implements ClientFrame.Handler {
      */
     private PublishResult awaitOutcome(long id, PublishResult written) {
         DeliveryStatus.Open open = written.delivery().open();
-        if (open == null
-                || !services.files().level().get().enables(CompatibilityLevel.Behavior.SDK_WRITES_AWAIT_OUTCOME))
-            return written;
+        if (open == null) return written;
         AttuneException report = DeliveryStatus.toUnknownOutcome(open.rollout(), "its rollout has not ended yet");
         outbox.add(ServerFrameCodec.encode(
                 new ServerFrame.Failure(id, report.code(), String.valueOf(report.getMessage()), OPEN_RETRY_MILLIS)));
@@ -347,7 +344,7 @@ final class ServerSession implements ClientFrame.Handler {
     /** Completes with the response to a write. It takes a thread only if the content needs a check. */
     private CompletableFuture<byte[]> released(long id, Coordinate file, PublishResult done, RequestWarnings warnings) {
         PublishService publisher = services.files().publisher();
-        if (!sendsWarnings() || !publisher.needsContentCheck(principal, done))
+        if (!publisher.needsContentCheck(principal, done))
             return CompletableFuture.completedFuture(encodeReleased(id, done, warnings));
         Supplier<byte[]> check = () -> {
             publisher.checkContent(principal, file, done);
@@ -359,12 +356,8 @@ final class ServerSession implements ClientFrame.Handler {
     private byte[] encodeReleased(long id, PublishResult done, RequestWarnings warnings) {
         List<String> all = new ArrayList<>(warnings.listNotes());
         warnings.list().forEach(each -> all.add(each.message() + " [" + each.code() + "]"));
-        return ServerFrameCodec.encode(new ServerFrame.Released(
-                id, done.revision(), done.created(), done.release(), sendsWarnings() ? all : List.of()));
-    }
-
-    private boolean sendsWarnings() {
-        return SessionProtocol.hasReceipts(socket.subProtocol());
+        return ServerFrameCodec.encode(
+                new ServerFrame.Released(id, done.revision(), done.created(), done.release(), all));
     }
 
     private void call(long id, Supplier<CompletableFuture<CommandResult>> start) {
@@ -463,37 +456,30 @@ final class ServerSession implements ClientFrame.Handler {
             SubscriptionService.Criteria criteria = new SubscriptionService.Criteria(
                     spec,
                     Set.copyOf(frame.files()),
-                    frame.asWritten(),
+                    true,
                     frame.resumeAfterRevision(),
-                    SessionProtocol.hasKeyStatus(socket.subProtocol()),
-                    frame.votes() && SessionProtocol.hasReceipts(socket.subProtocol()),
+                    frame.votes(),
                     frame.openWrites());
             Function<SubscriptionSink, SubscriptionService.Subscription> wanted =
                     services.subscriptions().subscribe(principal, criteria);
             InstanceRegistry instances = services.fleet().instances();
-            boolean observes = frame.isObserver() || principal.isObserver(spec.environment(), spec.application());
+            boolean observes = !frame.votes() || principal.isObserver(spec.environment(), spec.application());
             InstanceRegistry.Entry entry = observes
                     ? instances.follows(principal, spec, criteria.files(), host)
                     : instances.joined(principal, spec, criteria.files(), frame.votes(), host);
-            Voters voters =
-                    frame.votes() && !observes ? services.fleet().voters().with(findTraits(frame)) : Voters.NONE;
+            Voters voters = observes
+                    ? Voters.NONE
+                    : services.fleet()
+                            .voters()
+                            .with(new ClientTraits(RestartScope.ALL, frame.resumeAfterRevision() == 0));
             Reservation waiting = services.memory().subscriptions().reservation();
             waiting.resize(criteria.estimateBytes());
             SessionInstance one = new SessionInstance(spec, entry, waiting, observes, criteria.receipts());
             present.put(frame.id(), one);
-            boolean knowsRestarts = SessionProtocol.hasRestarts(socket.subProtocol());
-            boolean knowsDryRuns = SessionProtocol.hasDryRuns(socket.subProtocol());
-            Runnable start = () -> one.start(wanted, feed, knowsDryRuns ? voters.withDryRuns() : voters, knowsRestarts);
+            Runnable start = () -> one.start(wanted, feed, voters.withDryRuns());
             if (throttle.admit(one, frame.resumeAfterRevision() > 0, () -> loop.runOnContext(go -> start.run())))
                 start.run();
         });
-    }
-
-    private ClientTraits findTraits(ClientFrame.Subscribe frame) {
-        if (!SessionProtocol.hasRestarts(socket.subProtocol())) return ClientTraits.PLAIN;
-        return new ClientTraits(
-                SessionProtocol.hasOutcomes(socket.subProtocol()) ? RestartScope.ALL : RestartScope.PENDING,
-                frame.resumeAfterRevision() == 0);
     }
 
     private void removeInstance(long id) {

@@ -39,10 +39,7 @@ final class SessionInstance {
     }
 
     synchronized void start(
-            Function<SubscriptionSink, SubscriptionService.Subscription> subscribe,
-            Feed feed,
-            Voters voters,
-            boolean knowsRestarts) {
+            Function<SubscriptionSink, SubscriptionService.Subscription> subscribe, Feed feed, Voters voters) {
         if (closed) return;
         SubscriptionSink sink = message -> {
             if (message.findDelivered()
@@ -53,9 +50,7 @@ final class SessionInstance {
         SubscriptionService.Subscription started = voter.start(subscribe, sink, subscription -> {
             // The subscription may have ended during its start.
             Voters registry = closed ? Voters.NONE : voters;
-            return knowsRestarts
-                    ? registry.joinedWithRestarts(spec, subscription)
-                    : registry.joined(spec, subscription);
+            return registry.joinedWithRestarts(spec, subscription);
         });
         waiting.close();
         feed.attach(new Feed.Source(started::resume, started::close));

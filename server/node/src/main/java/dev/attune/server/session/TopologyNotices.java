@@ -7,7 +7,6 @@ import dev.attune.model.session.ServerFrameCodec;
 import dev.attune.model.session.SessionProtocol;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** Tells one client which node would serve it better. The notices are failure frames that fail no call. Not thread-safe. */
 final class TopologyNotices {
@@ -19,23 +18,19 @@ final class TopologyNotices {
 
     private final SessionServices.Topology topology;
     private final FrameOutbox outbox;
-    private final boolean takesLeaderHints;
-    private final boolean takesNodes;
     private int writes;
     private int urgentReports;
     private long nodesDueNanos = System.nanoTime();
     private boolean reportedStale;
 
-    TopologyNotices(SessionServices.Topology topology, FrameOutbox outbox, @Nullable String subprotocol) {
+    TopologyNotices(SessionServices.Topology topology, FrameOutbox outbox) {
         this.topology = topology;
         this.outbox = outbox;
-        this.takesNodes = SessionProtocol.hasKeyStatus(subprotocol);
-        this.takesLeaderHints = takesNodes || SessionProtocol.SUBPROTOCOL_AS_WRITTEN.equals(subprotocol);
     }
 
     /** Counts a write. A client that writes often saves a network hop by connecting to the leader. */
     void countWrite() {
-        if (++writes % WRITES_PER_HINT != 0 || !takesLeaderHints) return;
+        if (++writes % WRITES_PER_HINT != 0) return;
         topology.otherLeader()
                 .get()
                 .ifPresent(address -> send(SessionProtocol.LEADER_HINT_ID, ErrorCode.NOT_LEADER, address, 0));
@@ -43,7 +38,6 @@ final class TopologyNotices {
 
     /** Sends the notices that are due. It needs no timer, because a client with a subscription sends a heartbeat every second. */
     void sendDue(boolean hasSubscription) {
-        if (!takesNodes) return;
         long leaderlessMillis = topology.leaderlessMillis().getAsLong();
         long staleMillis = Math.max(leaderlessMillis, topology.staleMillis().getAsLong());
         if (reportedStale != (staleMillis > 0))

@@ -7,13 +7,11 @@ import dev.attune.access.Principal;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.config.settings.FileSettings;
-import dev.attune.http.HttpOptions;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.InstanceSpec;
-import dev.attune.model.session.SessionProtocol;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.Callers;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -33,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Who resolves placeholders: the program, or the member for a program or with a member of the first release. */
+/** The SDK gets files as they are written, and resolves their placeholders. */
 @Tag("full")
 final class PlaceholderSessionTest {
     private static final Principal ADA = Callers.administrator("ada");
@@ -60,8 +58,7 @@ final class PlaceholderSessionTest {
         put("orders", "app.yaml", "url: //${" + VARIABLE + ":localhost}/${name}\nplain: $${name}\nid: ${nowhere}\n");
         put("orders", "other.yaml", "name: shop\n");
 
-        try (SessionMember member =
-                        member(List.of(SessionProtocol.SUBPROTOCOL_AS_WRITTEN, SessionProtocol.SUBPROTOCOL));
+        try (SessionMember member = member();
                 AttuneClient client = client(member);
                 Config config = client.config(ORDERS)) {
             assertThat(config.snapshot().keys())
@@ -80,8 +77,7 @@ final class PlaceholderSessionTest {
         String text = "attune.import: shared/db.yaml\nurl: ${shared/db.yaml#host}:${port}\n";
         put("orders", "app.yaml", text);
 
-        try (SessionMember member =
-                        member(List.of(SessionProtocol.SUBPROTOCOL_AS_WRITTEN, SessionProtocol.SUBPROTOCOL));
+        try (SessionMember member = member();
                 AttuneClient client = client(member);
                 Config config = client.config(ORDERS)) {
             FileContent file = file(config);
@@ -96,26 +92,12 @@ final class PlaceholderSessionTest {
         }
     }
 
-    @Test
-    void memberOfTheFirstRelease_resolvesForTheProgram() {
-        System.setProperty(VARIABLE, "db7");
-        put("orders", "app.yaml", "url: //${" + VARIABLE + ":localhost}/${name}\nplain: $${name}\nname: shop\n");
-
-        try (SessionMember member = member(List.of(SessionProtocol.SUBPROTOCOL));
-                AttuneClient client = client(member);
-                Config config = client.config(ORDERS)) {
-            assertThat(config.snapshot().keys())
-                    .isEqualTo(Map.of("url", "//localhost/shop", "plain", "${name}", "name", "shop"));
-            assertThat(file(config).layers()).isEmpty();
-        }
-    }
-
     private static FileContent file(Config config) {
         return Objects.requireNonNull(config.snapshot().files().get("app.yaml"));
     }
 
-    private SessionMember member(List<String> subprotocols) {
-        return new SessionMember("c1", "m1", keyspace, subscriptions, HttpOptions.loopback(0), subprotocols);
+    private SessionMember member() {
+        return new SessionMember("c1", "m1", keyspace, subscriptions);
     }
 
     private static AttuneClient client(SessionMember member) {

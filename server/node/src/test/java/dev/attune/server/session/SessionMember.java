@@ -11,14 +11,12 @@ import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.session.ServerFrame;
-import dev.attune.model.session.SessionProtocol;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.keys.KeyService;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.subscribe.SubscriptionService;
 import io.vertx.core.Vertx;
 import java.time.Clock;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -43,17 +41,7 @@ final class SessionMember implements AutoCloseable {
             InMemoryKeyspace keyspace,
             SubscriptionService subscriptions,
             HttpOptions options) {
-        this(clusterId, memberId, keyspace, subscriptions, options, SessionProtocol.SUBPROTOCOLS);
-    }
 
-    /** @param subprotocols that it knows */
-    SessionMember(
-            String clusterId,
-            String memberId,
-            InMemoryKeyspace keyspace,
-            SubscriptionService subscriptions,
-            HttpOptions options,
-            List<String> subprotocols) {
         Authorizer authorizer = token -> {
             if (token.isEmpty()) return CompletableFuture.completedFuture(Principal.ANONYMOUS);
             try {
@@ -73,7 +61,15 @@ final class SessionMember implements AutoCloseable {
                 },
                 FileServices.create(keyspace, Clock.systemUTC()));
         memory = services.memory();
-        new SessionRoutes(services, subprotocols).mount(table);
+        new SessionRoutes(
+                        services,
+                        new SessionRoutes.Gate(
+                                tokenId -> {},
+                                null,
+                                Optional::empty,
+                                caller -> false,
+                                new OutdatedClients(Clock.systemUTC())))
+                .mount(table);
         listener = new HttpListener(vertx, table, authorizer, streams);
         port = listener.listen(options).join();
     }

@@ -6,11 +6,9 @@ import dev.attune.config.resolve.ExpansionLimit;
 import dev.attune.config.resolve.FileName;
 import dev.attune.config.resolve.Layer;
 import dev.attune.http.memory.LargeWork;
-import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.MergedKeys;
-import dev.attune.model.config.Names;
 import dev.attune.model.config.Placeholders;
 import dev.attune.services.memory.NodeLimits;
 import java.util.ArrayList;
@@ -90,10 +88,10 @@ final class Contents {
             for (Layer each : effective.layers()) {
                 ParsedRelease loaded = each.equals(top.layer()) ? top : parsed(each.name());
                 if (loaded == null) continue;
-                layers.add(withAcceptedName(loaded.written()));
+                layers.add(loaded.written());
                 revision = Math.max(revision, loaded.content().revision());
             }
-        Map<String, String> keys = effective == null ? content.keys() : LegacyKeyAliases.addTo(effective.keys());
+        Map<String, String> keys = effective == null ? content.keys() : effective.keys();
         return Optional.of(new FileContent(
                 content.file(),
                 content.cluster(),
@@ -103,18 +101,6 @@ final class Contents {
                 content.text(),
                 asWritten || keys == null ? keys : resolved(keys),
                 asWritten ? layers : List.of()));
-    }
-
-    /** An older SDK rejects an update in which an imported file has a folder. It uses only the suffix of that name. */
-    private FileLayer withAcceptedName(FileLayer layer) {
-        Coordinate file = layer.file();
-        if (view.reader().takesFolders() || !Names.hasFolder(file.file())) return layer;
-        Coordinate renamed = new Coordinate(
-                file.environment(),
-                file.application(),
-                file.cluster(),
-                file.file().replace('/', ':'));
-        return new FileLayer(renamed, layer.release(), layer.text(), layer.keys(), layer.replaced(), layer.fixed());
     }
 
     /** Returns a file's unresolved keys with the source of each; empty if it has no keys. */

@@ -68,7 +68,7 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
                 pointer.revision(),
                 release.sha256(),
                 release.text(),
-                LegacyKeyAliases.addTo(layer == null ? keys : layer.keys()));
+                layer == null ? keys : layer.keys());
         boolean fixed = !pieces.isEmpty() && stored.fixed();
         Map<String, String> replaced = new LinkedHashMap<>(pieces);
         // Secrets in profile-specific documents are not among the keys.

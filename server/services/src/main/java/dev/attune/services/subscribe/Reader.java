@@ -7,12 +7,10 @@ import dev.attune.access.FilePermissions;
  *
  * @param rights the permissions that decide which secrets are revealed; the others are masked
  * @param asWritten whether it gets layers and resolves placeholders itself
- * @param takesFolders whether it accepts file names with folders
- * @param takesPolicies whether it gets policy files that it has not named
  */
-record Reader(FilePermissions rights, boolean asWritten, boolean takesFolders, boolean takesPolicies) {
+record Reader(FilePermissions rights, boolean asWritten) {
     /** A reader that gets masked secrets and resolved placeholders. */
-    static final Reader PLAIN = new Reader(FilePermissions.NONE, false, true, false);
+    static final Reader PLAIN = new Reader(FilePermissions.NONE, false);
 
     Reader {
         rights = rights.ofSecrets();

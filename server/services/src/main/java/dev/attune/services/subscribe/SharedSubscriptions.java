@@ -6,7 +6,6 @@ import dev.attune.access.Verb;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.resolve.EffectiveKeys;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.RequestMemory;
@@ -137,16 +136,10 @@ public final class SharedSubscriptions implements SubscriptionService {
 
     private ViewKey createViewKey(Principal caller, Criteria criteria) {
         InstanceSpec spec = criteria.instance();
-        boolean takesPolicies = criteria.files().isEmpty() && deliversPolicies();
         return new ViewKey(
                 Lookup.order(spec.cluster(), spec.dataCentre()),
                 criteria.files(),
-                new Reader(caller.rights(), criteria.asWritten(), criteria.takesFolders(), takesPolicies));
-    }
-
-    /** Evaluated once for each subscription, so a later change of the compatibility level does not affect it. */
-    private boolean deliversPolicies() {
-        return !keyspace.compatibilityLevel().enables(Behavior.POLICY_FILES_BY_NAME);
+                new Reader(caller.rights(), criteria.asWritten()));
     }
 
     private void auditSecrets(Principal caller, SubscriptionMessage message) {
@@ -196,9 +189,7 @@ public final class SharedSubscriptions implements SubscriptionService {
         String application = instance.application();
         caller.requireReadable(environment, application, Set.of());
         ViewKey view = new ViewKey(
-                Lookup.order(instance.cluster(), instance.dataCentre()),
-                Set.of(),
-                new Reader(caller.rights(), true, true, deliversPolicies()));
+                Lookup.order(instance.cluster(), instance.dataCentre()), Set.of(), new Reader(caller.rights(), true));
         Reservation held = memory.responses().reservation();
         return createCountedReader(instance, held, 0)
                 .loadAt(revision)

@@ -67,7 +67,6 @@ public interface SubscriptionService {
      * @param files names of interest; empty for every file of the application
      * @param asWritten whether it takes layers and resolves placeholders itself
      * @param resumeAfterRevision the last revision that the client applied; 0 to start with the complete state
-     * @param takesFolders whether it accepts file names with folders, which older SDKs reject
      * @param receipts whether it keeps receipts, and so gets each update as a {@link SubscriptionMessage.Step}
      * @param openWrites the ids of the undecided writes that it has; null if it does not know them
      */
@@ -76,7 +75,6 @@ public interface SubscriptionService {
             Set<String> files,
             boolean asWritten,
             long resumeAfterRevision,
-            boolean takesFolders,
             boolean receipts,
             @Nullable List<Long> openWrites) {
         // The subscriber, its stream, and its entries in the instance list and in rollouts.
@@ -84,16 +82,7 @@ public interface SubscriptionService {
         private static final long ID_BYTES = 32;
 
         public Criteria(InstanceSpec instance, Set<String> files, boolean asWritten, long resumeAfterRevision) {
-            this(instance, files, asWritten, resumeAfterRevision, true);
-        }
-
-        public Criteria(
-                InstanceSpec instance,
-                Set<String> files,
-                boolean asWritten,
-                long resumeAfterRevision,
-                boolean takesFolders) {
-            this(instance, files, asWritten, resumeAfterRevision, takesFolders, false, null);
+            this(instance, files, asWritten, resumeAfterRevision, false, null);
         }
 
         public Criteria {

@@ -1,6 +1,5 @@
 package dev.attune.services.subscribe;
 
-import dev.attune.model.config.Names;
 import dev.attune.services.policies.PolicyTexts;
 import java.util.List;
 import java.util.Set;
@@ -24,9 +23,8 @@ record ViewKey(List<String> clusters, Set<String> files, Reader reader) {
     }
 
     boolean sees(String file) {
-        if (!reader.takesFolders() && Names.hasFolder(file)) return false;
         if (!files.isEmpty()) return files.contains(file);
         // A policy configures Attune, not the application.
-        return reader.takesPolicies() || !file.endsWith(PolicyTexts.SUFFIX);
+        return !file.endsWith(PolicyTexts.SUFFIX);
     }
 }

@@ -3,7 +3,7 @@
  *
  * <p>A node watches each application's keys once and resolves the overlays for each instance. The node first sends the
  * complete configuration, and afterwards only changes. For each file, an update contains the merged keys and the
- * unresolved content of the file and its imports. For older SDKs, the node resolves {@code ${…}} placeholders.
+ * unresolved content of the file and its imports. For event streams and HTTP participants, the node resolves {@code ${…}} placeholders.
  */
 @NullMarked
 package dev.attune.services.subscribe;

@@ -44,8 +44,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("full")
 final class SharedSubscriptionsTest {
@@ -86,10 +84,8 @@ final class SharedSubscriptionsTest {
         assertThat(sink.config()).isEqualTo(Map.of("b", "default:y=1\n"));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void aPolicyFile_isDeliveredOnlyByName_fromLevelTwo(int level) {
-        keyspace.setCompatibilityLevel(level);
+    @Test
+    void aPolicyFile_isDeliveredOnlyByName() {
         publish("default", "a.yaml", "x: 1\n");
         publish(
                 "default",
@@ -111,7 +107,7 @@ final class SharedSubscriptionsTest {
                 .apply(named);
 
         await().until(() -> all.count() == 1 && named.count() == 1);
-        assertThat(all.config().keySet()).isEqualTo(level == 1 ? Set.of("a.yaml", "a.policy") : Set.of("a.yaml"));
+        assertThat(all.config()).containsOnlyKeys("a.yaml");
         assertThat(named.config()).containsOnlyKeys("a.policy");
     }
 

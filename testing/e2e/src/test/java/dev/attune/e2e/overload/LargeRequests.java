@@ -135,7 +135,7 @@ final class LargeRequests {
                                 0,
                                 1 << 20,
                                 false,
-                                true)));
+                                null)));
     }
 
     private void addCompatibilityRequests() {

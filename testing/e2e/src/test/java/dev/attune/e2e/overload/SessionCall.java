@@ -38,7 +38,7 @@ final class SessionCall implements WebSocket.Listener {
         SessionCall call = new SessionCall();
         CompletableFuture<WebSocket> socket = HTTP.newWebSocketBuilder()
                 .header("Authorization", "Bearer " + node.token())
-                .subprotocols(SessionProtocol.SUBPROTOCOL_KEY_STATUS)
+                .subprotocols(SessionProtocol.SUBPROTOCOL)
                 .buildAsync(URI.create("ws://" + node.endpoint() + SessionProtocol.PATH), call);
         try {
             socket.get(1, TimeUnit.MINUTES).sendBinary(ByteBuffer.wrap(request.toArray()), true);

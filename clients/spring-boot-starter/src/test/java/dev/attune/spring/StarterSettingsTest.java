@@ -10,12 +10,6 @@ import dev.attune.client.config.Config;
 import dev.attune.spring.source.AttuneImportException;
 import dev.attune.testkit.AttuneExtension;
 import dev.attune.testkit.TestServer;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.URL;
-import java.nio.charset.StandardCharsets;
-import java.util.Collections;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,38 +22,11 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
-/**
- * Applications that were configured for commit 0c429f6 keep working. What settings do that are not set here, the other
- * tests show: {@link ImportTest}, {@link LiveTest}, {@link StatusTest}.
- */
+/** The effect of the settings that {@link ImportTest}, {@link LiveTest} and {@link StatusTest} do not set. */
 @Timeout(120)
 @ExtendWith(AttuneExtension.class)
 @Tag("full")
-class ReleasedSettingsTest {
-    private static final List<String> RELEASED = List.of(
-            "attune.application",
-            "attune.ca-file",
-            "attune.enabled",
-            "attune.endpoints",
-            "attune.environment",
-            "attune.instance.cluster",
-            "attune.instance.data-centre",
-            "attune.instance.id",
-            "attune.instance.ip",
-            "attune.instance.labels",
-            "attune.live.excluded",
-            "attune.live.properties",
-            "attune.live.values",
-            "attune.signals.enabled",
-            "attune.signals.log-level",
-            "attune.start.directory",
-            "attune.start.local-copies",
-            "attune.start.timeout",
-            "attune.token",
-            "attune.token-file",
-            "management.endpoint.attune.access",
-            "management.endpoint.attune.cache.time-to-live",
-            "management.endpoint.attune.enabled");
+class StarterSettingsTest {
 
     @ConfigurationProperties("pool")
     static class Pool {
@@ -78,22 +45,6 @@ class ReleasedSettingsTest {
     @EnableAutoConfiguration
     @EnableConfigurationProperties(Pool.class)
     static class Application {}
-
-    @Test
-    void everyReleasedSetting_isKnown() throws IOException {
-        String known = "";
-        for (URL each : Collections.list(
-                getClass().getClassLoader().getResources("META-INF/spring-configuration-metadata.json"))) {
-            try (InputStream in = each.openStream()) {
-                known += new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            }
-        }
-
-        assertThat(known)
-                .contains(RELEASED.stream()
-                        .map(each -> "\"name\": \"" + each + "\"")
-                        .toList());
-    }
 
     @Test
     void instance_isWhoItsSettingsSay(TestServer server) throws Exception {

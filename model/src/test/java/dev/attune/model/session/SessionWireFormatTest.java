@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Programs and nodes of a release keep understanding those of today: what both know has the same bytes. */
-final class ReleasedFramesTest {
-    private static List<String> released() throws IOException {
-        try (InputStream in = ReleasedFramesTest.class.getResourceAsStream("released-0c429f6.txt")) {
+/** Pins the bytes of each frame, because the last release's SDK must work with these nodes. */
+final class SessionWireFormatTest {
+    private static List<String> readRecorded() throws IOException {
+        try (InputStream in = SessionWireFormatTest.class.getResourceAsStream("frames.txt")) {
             assertThat(in).isNotNull();
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
@@ -34,14 +34,14 @@ final class ReleasedFramesTest {
 
     /** That these bytes are also read as they are written, {@link SessionCodecTest} shows. */
     @Test
-    void everyReleasedFrame_isWrittenAsItWas() throws IOException {
+    void everyFrame_hasItsRecordedBytes() throws IOException {
         List<String> today = new ArrayList<>();
         SessionCodecTest.clientFrames().forEach(each -> today.add(line("client", each, ClientFrameCodec.encode(each))));
         SessionCodecTest.serverFrames().forEach(each -> today.add(line("server", each, ServerFrameCodec.encode(each))));
         today.add(line(
                 "content", update(), ConfigCodec.write(new Encoder(), update()).toArray()));
 
-        assertThat(today).containsAll(released());
+        assertThat(today).containsExactlyElementsOf(readRecorded());
     }
 
     private static String line(String who, Object frame, byte[] bytes) {
@@ -60,7 +60,7 @@ final class ReleasedFramesTest {
     }
 
     @Test
-    void releasedEvents_areRead() {
+    void recordedEvents_areRead() {
         String encoded = "050101016b0176020503ffffffffffffffffff0101016b017502040200";
         KeyValue now = new KeyValue(Bytes.utf8("k"), Bytes.utf8("v"), 2, 5, 3, -1);
         KeyValue before = new KeyValue(Bytes.utf8("k"), Bytes.utf8("u"), 2, 4, 2, 0);

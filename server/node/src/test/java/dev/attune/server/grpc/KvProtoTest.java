@@ -16,10 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Programs that were generated from the protocol file of a release keep working: calls and fields are as they were. */
-class ReleasedCallsTest {
+/** Pins the calls and fields of {@code kv.proto}, from which users generate their clients. */
+class KvProtoTest {
     @Test
-    void everyReleasedCallAndField_isAsItWas() throws IOException {
+    void everyCallAndField_isAsRecorded() throws IOException {
         FileDescriptorProto file = KvProto.getDescriptor().toProto();
         List<String> today = new ArrayList<>();
         for (ServiceDescriptorProto service : file.getServiceList())
@@ -32,7 +32,7 @@ class ReleasedCallsTest {
         file.getEnumTypeList().forEach(each -> addNumbers(each, today));
         for (DescriptorProto message : file.getMessageTypeList()) addFields(message.getName(), message, today);
 
-        assertThat(today).containsAll(released());
+        assertThat(today).containsExactlyInAnyOrderElementsOf(readRecorded());
     }
 
     private static void addFields(String name, DescriptorProto message, List<String> lines) {
@@ -51,8 +51,8 @@ class ReleasedCallsTest {
         type.getValueList().forEach(each -> lines.add(type.getName() + "." + each.getName() + " " + each.getNumber()));
     }
 
-    private static List<String> released() throws IOException {
-        try (InputStream in = ReleasedCallsTest.class.getResourceAsStream("released-0c429f6.txt")) {
+    private static List<String> readRecorded() throws IOException {
+        try (InputStream in = KvProtoTest.class.getResourceAsStream("kv-proto.txt")) {
             assertThat(in).isNotNull();
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()

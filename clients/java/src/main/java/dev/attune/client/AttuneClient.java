@@ -298,17 +298,6 @@ public final class AttuneClient implements AutoCloseable {
             }
         }
 
-        /**
-         * An earlier name, kept for existing applications.
-         *
-         * @deprecated Use {@link #trustedCertificates}.
-         */
-        @Deprecated
-        @SuppressWarnings("InlineMeSuggester")
-        public Builder authority(Path pem) {
-            return trustedCertificates(pem);
-        }
-
         /** Sets the timeout of a call, including retries. The default is 10 seconds. */
         public Builder callTimeout(Duration timeout) {
             callTimeout = timeout;

@@ -12,7 +12,7 @@ import java.util.Objects;
  *     secret values. Truncated to {@link #DETAIL_LENGTH_MAX} characters
  */
 public record KeyStatus(String key, Effect effect, String detail) {
-    /** Starts the detail of a key whose value came in a rejected update. Released clients send this text. */
+    /** Starts the detail of a key whose value came in a rejected update. Clients send this text. */
     public static final String HELD_BACK = "rejected, so the earlier value stays in use: ";
 
     /** Starts the detail of a live key that has reached a program whose reads cannot be observed. It is shown as "delivered". */
@@ -33,7 +33,7 @@ public record KeyStatus(String key, Effect effect, String detail) {
     /** Starts the detail of a key whose value contradicts a condition that ahead-of-time processing has decided. */
     public static final String CONDITION_FIXED = "needs a new build, which decides the condition of ";
 
-    /** Follows the field or bean that has a key's new value, in the detail of an unknown effect. Released starters send this text. */
+    /** Follows the field or bean that has a key's new value, in the detail of an unknown effect. The starter sends this text. */
     public static final String HAS_VALUE = " has the value, ";
 
     /** The maximum length of a key, in characters. */
@@ -41,14 +41,6 @@ public record KeyStatus(String key, Effect effect, String detail) {
 
     /** The maximum length of a detail, in characters. */
     public static final int DETAIL_LENGTH_MAX = 500;
-
-    /**
-     * The start of a detail that earlier starters send.
-     *
-     * @deprecated the starter does not predict the next start
-     */
-    @Deprecated
-    public static final String UNVERIFIED = "next start not verified: ";
 
     /** The effect of a changed key. The ordinal is the wire number. */
     public enum Effect {

@@ -34,83 +34,36 @@ public record Measurement(String name, SortedMap<String, String> labels, long at
     public sealed interface Value {}
 
     /** A gauge: the current value of a quantity that can go up and down. */
-    @SuppressWarnings("deprecation")
-    public sealed interface Gauge extends Value permits Level {
+    public record Gauge(double value) implements Value {
         /** Returns a gauge reading. */
-        static Gauge of(double value) {
-            return new Level(value);
+        public static Gauge of(double value) {
+            return new Gauge(value);
         }
-
-        /** Returns the current value. */
-        double value();
     }
 
     /** A cumulative count since the instance started. */
-    @SuppressWarnings("deprecation")
-    public sealed interface Counter extends Value permits Total {
+    public record Counter(double value) implements Value {
         /** Returns a counter reading. */
-        static Counter of(double value) {
-            return new Total(value);
+        public static Counter of(double value) {
+            return new Counter(value);
         }
-
-        /** Returns the count. */
-        double value();
     }
 
     /** The increase of a counter since the previous measurement. */
     public record Increase(double value) implements Value {}
 
-    /** A histogram: the number of observations near each bucket value. */
-    @SuppressWarnings("deprecation")
-    public sealed interface Histogram extends Value permits Spread {
+    /**
+     * A histogram: the number of observations near each bucket value.
+     *
+     * @param values the value of each bucket, in ascending order
+     * @param counts the count of each bucket
+     * @param cumulative whether the counts cover the time since the instance started, and not the time since the previous measurement
+     */
+    public record Histogram(double[] values, double[] counts, boolean cumulative) implements Value {
         /** Maximum number of buckets. */
-        int VALUES_MAX = 4_096;
+        public static final int VALUES_MAX = 4_096;
 
-        /** Returns a histogram with copies of the arrays, which must have the same length. */
-        static Histogram of(double[] values, double[] counts, boolean cumulative) {
-            return new Spread(values, counts, cumulative);
-        }
-
-        /** Returns the value of each bucket, in ascending order. */
-        double[] values();
-
-        /** Returns the count of each bucket. */
-        double[] counts();
-
-        /**
-         * Returns true if the counts cover the time since the instance started. Returns false if they cover the time
-         * since the previous measurement.
-         */
-        boolean cumulative();
-    }
-
-    /**
-     * An earlier name, kept for existing applications.
-     *
-     * @deprecated Use {@link Gauge}.
-     */
-    @Deprecated
-    public record Level(double value) implements Gauge {}
-
-    /**
-     * An earlier name, kept for existing applications.
-     *
-     * @deprecated Use {@link Counter}.
-     */
-    @Deprecated
-    public record Total(double value) implements Counter {}
-
-    /**
-     * An earlier name, kept for existing applications.
-     *
-     * @deprecated Use {@link Histogram}.
-     */
-    @Deprecated
-    public record Spread(double[] values, double[] counts, boolean cumulative) implements Histogram {
-        /** Maximum number of buckets. */
-        public static final int VALUES_MAX = Histogram.VALUES_MAX;
-
-        public Spread {
+        public Histogram {
             if (values.length != counts.length || values.length > VALUES_MAX)
                 throw new IllegalArgumentException("values, counts: " + values.length + ", " + counts.length
                         + " (expected: as many, <= " + VALUES_MAX + ")");
@@ -118,9 +71,14 @@ public record Measurement(String name, SortedMap<String, String> labels, long at
             counts = counts.clone();
         }
 
+        /** Returns a histogram with copies of the arrays, which must have the same length. */
+        public static Histogram of(double[] values, double[] counts, boolean cumulative) {
+            return new Histogram(values, counts, cumulative);
+        }
+
         @Override
         public boolean equals(Object other) {
-            return other instanceof Spread that
+            return other instanceof Histogram that
                     && cumulative == that.cumulative
                     && Arrays.equals(values, that.values)
                     && Arrays.equals(counts, that.counts);
@@ -133,7 +91,7 @@ public record Measurement(String name, SortedMap<String, String> labels, long at
 
         @Override
         public String toString() {
-            return "Spread[" + values.length + " values]";
+            return "Histogram[" + values.length + " values]";
         }
     }
 }

@@ -7,8 +7,7 @@ import java.util.Optional;
  * A record bound to the configuration. Each update replaces the whole record. An update that cannot be bound is
  * rejected, so {@link #get} never fails. Thread-safe.
  */
-@SuppressWarnings("deprecation")
-public abstract sealed class BoundRecord<T> implements AutoCloseable permits Bound {
+public final class BoundRecord<T> implements AutoCloseable {
     private final Config config;
     private final String prefix;
     private final Class<T> type;

@@ -111,17 +111,6 @@ public final class Config implements AutoCloseable {
     }
 
     /**
-     * An earlier name, kept for existing applications.
-     *
-     * @deprecated Use {@link #rejectedUpdate}.
-     */
-    @Deprecated
-    public Optional<Vetoed> vetoed() {
-        return rejectedUpdate()
-                .map(update -> new Vetoed(update.revision(), update.releases(), update.reason(), update.atMillis()));
-    }
-
-    /**
      * Offers the latest update again if it was rejected, or applies it again if that failed. Returns immediately; the
      * validators, participants and listeners run on the listener thread.
      */
@@ -202,17 +191,6 @@ public final class Config implements AutoCloseable {
      */
     public boolean awaitServer(Duration timeout) throws InterruptedException {
         return feed.answered().await(timeout.toNanos(), TimeUnit.NANOSECONDS) && source() == ConfigSource.CENTRE;
-    }
-
-    /**
-     * An earlier name, kept for existing applications.
-     *
-     * @deprecated Use {@link #awaitServer}.
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public boolean awaitCentre(Duration timeout) throws InterruptedException {
-        return awaitServer(timeout);
     }
 
     /** Returns the error with which a node ended the subscription or refused the token. Empty again once a retry has succeeded. */
@@ -334,17 +312,6 @@ public final class Config implements AutoCloseable {
     }
 
     /**
-     * An earlier name, kept for existing applications.
-     *
-     * @deprecated Use {@link #markUsed}.
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public void wasRead(Collection<String> keys) {
-        markUsed(keys);
-    }
-
-    /**
      * Returns a handle that always reads the current value of one key.
      *
      * @param type String, a number type, Boolean, Duration, Instant, URI or an enum
@@ -362,9 +329,8 @@ public final class Config implements AutoCloseable {
      * @param type a record class. If its constructor throws, the update is rejected. {@link DefaultValue} sets defaults
      * @throws AttuneException with {@code INVALID_ARGUMENT} if the current values cannot be bound
      */
-    @SuppressWarnings("deprecation") // The return type is part of the released binary signature.
-    public <T extends Record> Bound<T> bind(String prefix, Class<T> type) {
-        return new Bound<>(this, prefix, type);
+    public <T extends Record> BoundRecord<T> bind(String prefix, Class<T> type) {
+        return new BoundRecord<>(this, prefix, type);
     }
 
     /** Registers a validator that runs before each update and can reject it. Close the result to remove it. */

@@ -43,8 +43,7 @@ public final class Timer {
     }
 
     /** Returns the durations recorded since the last call, for the code that reports them. */
-    @SuppressWarnings("deprecation") // The return type is part of the released binary signature.
-    public Measurement.Spread take() {
+    public Measurement.Histogram take() {
         double[] values = new double[BUCKETS];
         double[] taken = new double[BUCKETS];
         int used = 0;
@@ -54,6 +53,6 @@ public final class Timer {
             values[used] = LEAST_SECONDS * Math.pow(GROWTH, i + 0.5);
             taken[used++] = count;
         }
-        return new Measurement.Spread(Arrays.copyOf(values, used), Arrays.copyOf(taken, used), false);
+        return new Measurement.Histogram(Arrays.copyOf(values, used), Arrays.copyOf(taken, used), false);
     }
 }

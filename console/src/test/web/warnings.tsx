@@ -30,7 +30,7 @@ test("a warning without a code gets its own line, unless a dry run has received 
 });
 
 test("an accepted vote with a warning does not look clean", () => {
-  const vote = { outcome: "accepted", summary: "accepted", gaps: [] };
+  const vote = { outcome: "accepted", summary: "accepted", codedWarnings: [] };
   match(render(<Forecast vote={vote} />), /data-tone="done"/);
   const row = { application: "shop", key: "url", effect: "live", detail: "x", warning: false, instances: 1 };
   doesNotMatch(render(<Forecast vote={{ ...vote, forecast: [row] }} />), /data-tone="warning"/);
@@ -42,7 +42,7 @@ test("a protected write waits for its turn, shows its canary, and says what that
   const busy = { code: "OVERLOADED", detail: "An earlier write is being tested on a canary (rollout 6 by bo)." };
   const rollout = { number: 7, step: 2, onInconclusive: "proceed" };
   const responses = [
-    new Response(JSON.stringify(busy), { status: 429 }),
+    new Response(JSON.stringify(busy), { status: 429, headers: { "Attune-Queued": "true" } }),
     new Response(JSON.stringify({ ...busy, detail: "Wait." }), { status: 429, headers: { "Attune-Queued": "true" } }),
     new Response("{}", { status: 202, headers: { "Attune-Rollout": "prod/7" } }),
     new Response(JSON.stringify({ ...rollout, phase: "STAGE" })),

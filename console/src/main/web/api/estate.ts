@@ -43,9 +43,8 @@ export interface Estate {
   changes: (Change & { environment: string })[];
   policies: Policy[];
   rejections: Rejection[];
-  /** A node of an earlier version omits these two. */
-  crashes?: CrashInfo[];
-  unsetSecrets?: OverviewResponseUnsetSecret[];
+  crashes: CrashInfo[];
+  unsetSecrets: OverviewResponseUnsetSecret[];
   /** The newest rollouts that have ended. */
   latest: Rollout[];
 }

@@ -75,9 +75,6 @@ export const writeWarnings = new Store<string[]>([]);
 /** What the write of a protected environment waits for: its turn, or the canary of its rollout. */
 export const writeProgress = new Store<"turn" | number | undefined>(undefined);
 
-/** Nodes up to 07348159, which may serve a request during an upgrade, send this instead of `Attune-Queued`. */
-const WAITS_FOR_TURN = "An earlier write is being tested on a canary";
-
 function parseWarnings(header: string): string[] {
   try {
     return (JSON.parse(header) as components["schemas"]["CodedWarning"][]).map(({ message }) => message);
@@ -93,7 +90,7 @@ function decodeNote(header: string): string {
 
 function reportWarnings(headers: Headers, isWrite: boolean, { onWarning, onPreview }: RequestOptions): void {
   const warnings = parseWarnings(headers.get("Attune-Coded-Warnings") ?? "[]");
-  // The server repeats some coded warnings for earlier clients, as the last values of this header.
+  // The server repeats some coded warnings as notes, in the last values of this header.
   let plain = decodeNote(headers.get("Attune-Warning") ?? "");
   for (const each of warnings) plain = plain === each ? "" : plain.replace(`, ${each}`, "").replace(`${each}, `, "");
   if (plain && onWarning) onWarning(plain);
@@ -212,8 +209,7 @@ async function awaitOutcome(address: string): Promise<void> {
 async function problem(answer: Response, lost: string): Promise<Problem> {
   const said = (await answer.json().catch(() => null)) as { code?: string; detail?: string; next?: string } | null;
   if (said?.code && said.detail !== undefined) {
-    const queued = answer.headers.has("Attune-Queued") || said.detail.startsWith(WAITS_FOR_TURN);
-    return new Problem(answer.status, said.code, said.detail, said.next, queued);
+    return new Problem(answer.status, said.code, said.detail, said.next, answer.headers.has("Attune-Queued"));
   }
   // A proxy answered. With these statuses, the node may have received the request.
   if (answer.status === 502 || answer.status === 504) return new Problem(answer.status, lost, answer.statusText);

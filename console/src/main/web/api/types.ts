@@ -94,7 +94,6 @@ export type TimelineEntry = Api.KeyTimelineEntry;
 export type ApplicationEvent = Narrow<Api.TimelinePageEntry, { file?: string; cluster?: string; outcome?: Outcome }>;
 
 export type Cluster = Api.ClusterInfo;
-export type Level = Api.LevelInfo;
 export type Member = Narrow<Api.MemberReport, { kind: "voter" | "learner" | "witness" }>;
 export type AuditRecord = Api.AuditPageEntry;
 export type Token = Api.TokenInfo;

@@ -15,7 +15,7 @@ const hasWarning = (row: Row) => row.warning || row.detailWarns === true;
 /** The vote of the running instances on unpublished content, and what each changed key would do. */
 export function Forecast({ vote }: { vote: VoteResponse }) {
   const { outcome, summary, forecast = [] } = vote;
-  const gaps = vote.codedWarnings?.map(({ message }) => message) ?? vote.gaps ?? [];
+  const gaps = vote.codedWarnings?.map(({ message }) => message) ?? [];
   const warns = gaps.length > 0 || forecast.some(hasWarning);
   const tone = outcome === "rejected" ? "failed" : warns ? "warning" : outcome === "accepted" ? "done" : "idle";
   return (

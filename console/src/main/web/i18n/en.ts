@@ -331,7 +331,7 @@ export const en = {
   tuningPaused: "Auto-tuning paused",
   pauseTuning: "Pause auto-tuning",
   pauseTuningEffect:
-    "Policies stop until you resume auto-tuning. From compatibility level 3, tuned keys return to their declared values, but flags stay off.",
+    "Policies stop until you resume auto-tuning. Tuned keys return to their declared values, but flags stay off.",
   allEnvironments: "All environments",
   delivery: "Delivery",
   admin: "Administration",
@@ -806,7 +806,7 @@ export const en = {
   // Flags
   evaluate: "Evaluate",
   userAttributes: "User attributes (JSON)",
-  legacyBucketing: "Legacy bucketing (compatibility level 0, or bucketing=legacy)",
+  legacyBucketing: "Legacy bucketing (bucketing=legacy)",
   serves: "Serves",
   codeDefault: "The default in the application's code",
   flagReasons: {

@@ -19,7 +19,6 @@ export const findingTitles = {
   "instances-uneven": "Uneven load",
   "last-admin-token-expires": "Last admin token expires",
   learner: "Node does not vote",
-  "level-available": "Newer level available",
   "link-broken": "Broken link between nodes",
   "member-behind": "Node is behind",
   "member-drained": "Node is drained",

@@ -19,7 +19,6 @@ export const findingTitles = {
   "instances-uneven": "实例分布不均",
   "last-admin-token-expires": "最后的管理员令牌即将过期",
   learner: "节点不参与投票",
-  "level-available": "有更高的兼容级别",
   "link-broken": "节点间连接中断",
   "member-behind": "节点落后",
   "member-drained": "节点已排空",

@@ -326,7 +326,7 @@ export const zh: Words = {
   },
   tuningPaused: "自动调优已暂停",
   pauseTuning: "暂停自动调优",
-  pauseTuningEffect: "恢复之前，策略停止工作。从兼容级别 3 起，已调优的配置项恢复为声明值，已关闭的开关保持关闭。",
+  pauseTuningEffect: "恢复之前，策略停止工作。已调优的配置项恢复为声明值，已关闭的开关保持关闭。",
   allEnvironments: "所有环境",
   delivery: "发布",
   admin: "管理",
@@ -767,7 +767,7 @@ export const zh: Words = {
   // Flags
   evaluate: "试算",
   userAttributes: "用户属性（JSON）",
-  legacyBucketing: "旧版分桶（兼容级别 0，或 bucketing=legacy）",
+  legacyBucketing: "旧版分桶（bucketing=legacy）",
   serves: "返回",
   codeDefault: "应用代码中的默认值",
   flagReasons: {

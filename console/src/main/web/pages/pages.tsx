@@ -1,6 +1,4 @@
-import { useEffect } from "preact/hooks";
-import { withQuery } from "../api/http";
-import { at, go, type Here } from "../components/here";
+import { at, type Here } from "../components/here";
 import { Instances } from "../components/instances";
 import { Button } from "../ui/button";
 import { Empty } from "../ui/card";
@@ -54,17 +52,8 @@ function globalPage(root: string, env: string, query: URLSearchParams) {
       return <SearchPage query={query} />;
     case "audit":
       return <AuditPage query={query} />;
-    // Links from earlier versions name the audit log and the settings as tabs, and a comparison by its two sides.
     case "admin":
-      if (query.get("tab") === "audit") return <Redirect to={withQuery(at.audit, Object.fromEntries(query))} />;
-      if (query.get("tab") === "rules" && env) return <Redirect to={at.section(query.get("env") ?? env, "settings")} />;
       return <AccessPage query={query} />;
-    case "compare": {
-      const [target, application, file] = (query.get("right") ?? env).split("/");
-      return (
-        target && <Redirect to={at.compare(target, { from: query.get("left")?.split("/")[0], application, file })} />
-      );
-    }
   }
 }
 
@@ -138,9 +127,4 @@ function applicationPage(
       );
     }
   }
-}
-
-function Redirect({ to }: { to: string }) {
-  useEffect(() => go(to, "replace"), [to]);
-  return null;
 }

@@ -2,11 +2,10 @@ import { useState } from "preact/hooks";
 import { countApprovals, useEnvironment } from "../api/estate";
 import { NO_FILE, fileLabel, filePath, readVersion } from "../api/files";
 import type { FileRollbackPlan } from "../api/generated";
-import { api, read } from "../api/http";
 import { ONCE, useReading } from "../api/live";
 import { usePreview } from "../api/preview";
 import { checkPermission, type Verb } from "../api/rights";
-import type { Coordinate, Level } from "../api/types";
+import type { Coordinate } from "../api/types";
 import { ContentDiff, ReleaseDiff } from "../components/difference";
 import { FreezeNotice } from "../components/environment";
 import { at, go } from "../components/here";
@@ -50,11 +49,10 @@ export function RollbackDialog(move: Move) {
 
   const submit = async (message: string): Promise<string> => {
     if (needsApproval) {
-      const { level } = await read<Level>(api`cluster/level`);
       const edit = {
         ...toFileEdit(file, from, deletes ? undefined : await readVersion(file, to)),
-        rollback: (level >= 4 && !deletes) || undefined,
-        restores: (level >= 5 && to) || undefined,
+        rollback: !deletes || undefined,
+        restores: to || undefined,
       };
       return at.change(env, await submitChange(env, [edit], message || title));
     }

@@ -1,8 +1,8 @@
 import type { UndoPlan, UndoResponse } from "../api/generated";
-import { api, read } from "../api/http";
+import { api } from "../api/http";
 import { ONCE, mutate } from "../api/live";
 import { usePreview } from "../api/preview";
-import type { Change, Level, Rollout } from "../api/types";
+import type { Change } from "../api/types";
 import { at } from "../components/here";
 import { t } from "../i18n/words";
 import { RollbackPlanDialog, type ReleaseOptions } from "./rollback-plan";
@@ -17,16 +17,10 @@ interface Props {
 export function UndoDialog({ env, target }: Props) {
   const path = api`envs/${env}/undo`;
   const plan = usePreview<UndoPlan>(path, target, ONCE);
-  const { abortedRollout, files = [] } = plan.value ?? {};
+  const abortedRollout = plan.value?.abortedRollout;
   const title = "write" in target ? t.undoOnlyThis : t.rollBack;
 
   const release = async (options: ReleaseOptions) => {
-    const deletes = files.some(({ to }) => to === 0);
-    // Below level 6, only this route restarts instances as the rollout did.
-    if ("rollout" in target && !options.emergency && !deletes && (await read<Level>(api`cluster/level`)).level < 6) {
-      const own = api`envs/${env}/rollouts/${target.rollout}/rollback`;
-      return at.rollout(env, (await mutate<Rollout>("POST", own, { query: { ...options } })).number);
-    }
     // As in `attune change rollback`, this route deletes the files that the change created, with only the permission to roll back.
     if ("change" in target && !options.emergency && !options.strategy) {
       const own = api`envs/${env}/changes/${target.change}/rollback`;

@@ -180,7 +180,7 @@ function describeCrash(crash: CrashInfo): Item {
   };
 }
 
-function listFaults({ crashes = [], unsetSecrets = [] }: Estate): Item[] {
+function listFaults({ crashes, unsetSecrets }: Estate): Item[] {
   return [
     ...crashes.map(describeCrash),
     ...unsetSecrets.map(({ location, keys }): Item => ({

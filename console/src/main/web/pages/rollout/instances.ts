@@ -8,7 +8,7 @@ const INSTANCES_MAX = 10_000;
 interface Answer {
   revision: number;
   instances: RolloutInstance[];
-  /** Those of an older SDK; only in the first answer. */
+  /** Those that cannot vote; only in the first answer. */
   notAsked?: { id: string }[];
 }
 

@@ -18,10 +18,10 @@ import { t, translate } from "../../i18n/words";
 
 const CARDS_MAX = 3;
 
-/** The applications that are worse since a write. Shows nothing on a node of an earlier version, which lacks the route. */
+/** The applications that are worse since a write. */
 export function HarmCards({ env, app }: { env: string; app?: string }) {
-  const { value, problem } = useLive<HarmList>(api`envs/${env}/harm`, { app });
-  const [shown, more] = usePortion(value && problem?.status !== 404 ? value.findings : [], CARDS_MAX);
+  const { value } = useLive<HarmList>(api`envs/${env}/harm`, { app });
+  const [shown, more] = usePortion(value?.findings ?? [], CARDS_MAX);
   return (
     <>
       {shown.map((finding) => (

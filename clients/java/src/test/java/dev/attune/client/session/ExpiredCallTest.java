@@ -6,6 +6,8 @@ import dev.attune.client.kv.KvClient;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.session.ClientFrame;
+import dev.attune.model.session.ServerFrame;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +27,23 @@ final class ExpiredCallTest {
     @Test
     void writeThatExpiresDuringAReconnection_isNotSentAfterItsFailure() {
         session.tick();
-        Call<?> expired = (Call<?>) keys.put(Bytes.utf8("key"), Bytes.EMPTY);
+        Call<Void> expired = new Call<>(true, Duration.ofSeconds(1).toNanos()) {
+            @Override
+            protected ClientFrame frame(long id) {
+                return new ClientFrame.Compact(id, 1);
+            }
+
+            @Override
+            protected void answered(ServerFrame.Result result) {
+                complete(null);
+            }
+
+            @Override
+            protected void failed(ErrorCode code, String message) {
+                completeExceptionally(new AttuneException(code, message));
+            }
+        };
+        var unused = session.submit(expired);
         nanos.addAndGet(Duration.ofSeconds(1).toNanos());
         session.tick();
 

@@ -30,8 +30,6 @@ class ConsoleAdministrationIT extends ConsoleFixture {
     /** The first visit is the setup, because it needs an empty server. */
     @BeforeAll
     void firstVisit_leadsToAFileAnInstanceAndAChange() throws Exception {
-        // A TestServer starts at an old level, at which every rollback passes approvals.
-        api("PUT", "cluster/level", "{\"level\": 6}");
         logIn(server.token());
         browser.open("");
         browser.click("Create file");

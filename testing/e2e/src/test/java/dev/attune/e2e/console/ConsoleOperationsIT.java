@@ -18,7 +18,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,11 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs({"node", Needs.BROWSER})
 class ConsoleOperationsIT extends ConsoleFixture {
     private final List<AttuneClient> clients = new CopyOnWriteArrayList<>();
-
-    @BeforeAll
-    void raiseLevel() throws Exception {
-        api("PUT", "cluster/level", "{\"level\": 6}");
-    }
 
     @AfterEach
     void closeClients() {

@@ -7,16 +7,11 @@ import dev.attune.client.AttuneClient;
 import dev.attune.harness.junit.Needs;
 import dev.attune.model.config.InstanceSpec;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The history undoes single writes, and shows each write once. */
 @Needs({"node", Needs.BROWSER})
 class ConsoleUndoIT extends ConsoleFixture {
-    @BeforeAll
-    void raiseLevel() throws Exception {
-        api("PUT", "cluster/level", "{\"level\": 6}");
-    }
 
     @Test
     void undoOfOneRow_keepsTheLaterEmergency_andMarksTheRow() throws Exception {

@@ -38,7 +38,7 @@ class ManualPicturesIT {
             "envs/prod",
             "envs/prod/flags",
             "envs/prod/flags?tab=environments",
-            "compare?left=staging/orders&right=prod/orders",
+            "envs/prod/compare?from=staging&application=orders",
             "envs/prod/timeline",
             "envs/prod/changes",
             "envs/prod/rollouts",

@@ -88,10 +88,8 @@ spec:
             - sh
             - -ec
             - |
-              # Earlier images refuse secret files that a group can read, as all files of a pod's volumes are.
-              install -m 600 /secrets/token/token /tmp/
+              # A node reads its encryption keys from its data directory.
               [ ! -e /secrets/token/secret-keys ] || install -m 600 /secrets/token/secret-keys /data/
-              [ ! -e /data/secret-keys ] || chmod 600 /data/secret-keys
               [ -z "$FOUNDED" ] || FOUNDERS=
               case ,$FOUNDERS in
                 *,"$ATTUNE_SERVER_ID"=*) export ATTUNE_SERVER_PEERS="$FOUNDERS" ;;
@@ -130,8 +128,8 @@ spec:
             - {name: ATTUNE_SERVER_LISTEN, value: "0.0.0.0:7420"}
             - {name: ATTUNE_SERVER_PEER_LISTEN, value: "0.0.0.0:7421"}
             - {name: ATTUNE_SERVER_API_ADDRESS, value: "$(ATTUNE_SERVER_ID).attune-nodes:7420"}
-            - {name: ATTUNE_SERVER_BOOTSTRAP_TOKEN_FILE, value: /tmp/token}
-            - {name: ATTUNE_SERVER_TOKEN_FILE, value: /tmp/token}
+            - {name: ATTUNE_SERVER_BOOTSTRAP_TOKEN_FILE, value: /secrets/token/token}
+            - {name: ATTUNE_SERVER_TOKEN_FILE, value: /secrets/token/token}
             - {name: ATTUNE_SERVER_JOIN_AUTHORITY, value: /secrets/tls/ca.crt}
             - {name: ATTUNE_SERVER_TLS_CERTIFICATE, value: /secrets/tls/tls.crt}
             - {name: ATTUNE_SERVER_TLS_KEY, value: /secrets/tls/tls.key}
@@ -141,7 +139,7 @@ spec:
             # For kubectl exec.
             - {name: ATTUNE_ENDPOINTS, value: "https://localhost:7420"}
             - {name: ATTUNE_CA_FILE, value: /secrets/tls/ca.crt}
-            - {name: ATTUNE_TOKEN_FILE, value: /tmp/token}
+            - {name: ATTUNE_TOKEN_FILE, value: /secrets/token/token}
           lifecycle:
             # A terminating pod gets requests until every proxy has noticed.
             preStop: {exec: {command: [sleep, "15"]}}

@@ -1,5 +1,4 @@
 # Removes the members that the arguments name, while their pods still run and vote. A member that is down cannot be drained.
-install -m 600 /secrets/token/token /tmp/
 attune cluster members > /tmp/members
 for member; do
   grep -q "^$member " /tmp/members || continue

@@ -1,7 +1,5 @@
-# Earlier images refuse secret files that a group can read, as all files of a pod's volumes are.
-install -m 600 /secrets/token/token /tmp/
+# A node reads its encryption keys from its data directory.
 [ ! -e /secrets/token/secret-keys ] || install -m 600 /secrets/token/secret-keys /data/
-[ ! -e /data/secret-keys ] || chmod 600 /data/secret-keys
 [ -z "$FOUNDED" ] || FOUNDERS=
 case ,$FOUNDERS in
   *,"$ATTUNE_SERVER_ID"=*) export ATTUNE_SERVER_PEERS="$FOUNDERS" ;;

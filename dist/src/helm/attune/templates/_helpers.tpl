@@ -79,16 +79,6 @@
 {{ include "attune.name" . }}-nodes.{{ .Release.Namespace }}.svc
 {{- end }}
 
-{{/* Not empty if an earlier chart has generated a certificate without that name. Its CA's key is gone, so it cannot be reissued. */}}
-{{- define "attune.lacksVotersHost" -}}
-{{- if not (or .Values.plainHttp .Values.tls.existingSecret .Values.tls.issuerRef) }}
-{{- with lookup "v1" "Secret" .Release.Namespace (include "attune.tlsSecret" .) | dig "data" "tls.crt" "" }}
-{{- $der := regexReplaceAll "-----[A-Z ]+-----|\\s" (b64dec .) "" | b64dec }}
-{{- if not (contains (include "attune.votersHost" $) $der) }}true{{ end }}
-{{- end }}
-{{- end }}
-{{- end }}
-
 {{/* Nodes check each other's ids against the certificate. It names all possible ones, so that the cluster can grow. */}}
 {{- define "attune.certificateNames" -}}
 {{- $name := include "attune.name" . }}
@@ -166,7 +156,7 @@ securityContext: {{ include "attune.containerSecurityContext" $root }}
 {{- define "attune.cliVariables" -}}
 - {name: ATTUNE_ENDPOINTS, value: "{{ include "attune.scheme" (index . 0) }}://{{ index . 1 }}:7420"}
 - {name: ATTUNE_CA_FILE, value: /secrets/tls/ca.crt}
-- {name: ATTUNE_TOKEN_FILE, value: /tmp/token}
+- {name: ATTUNE_TOKEN_FILE, value: /secrets/token/token}
 {{- end }}
 
 {{/* Takes the root context and the field that holds a port's number. */}}

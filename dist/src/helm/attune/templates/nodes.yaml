@@ -147,8 +147,8 @@ spec:
             - {name: ATTUNE_SERVER_LISTEN, value: "0.0.0.0:7420"}
             - {name: ATTUNE_SERVER_PEER_LISTEN, value: "0.0.0.0:7421"}
             - {name: ATTUNE_SERVER_API_ADDRESS, value: "$(ATTUNE_SERVER_ID).{{ $name }}-nodes:7420"}
-            - {name: ATTUNE_SERVER_BOOTSTRAP_TOKEN_FILE, value: /tmp/token}
-            - {name: ATTUNE_SERVER_TOKEN_FILE, value: /tmp/token}
+            - {name: ATTUNE_SERVER_BOOTSTRAP_TOKEN_FILE, value: /secrets/token/token}
+            - {name: ATTUNE_SERVER_TOKEN_FILE, value: /secrets/token/token}
             - {name: ATTUNE_SERVER_JOIN_AUTHORITY, value: /secrets/tls/ca.crt}
             {{- if $.Values.plainHttp }}
             - {name: ATTUNE_SERVER_PLAIN_HTTP, value: "true"}

@@ -149,13 +149,16 @@ final class AttuneCliTest {
         assertThat(run("", "set", "prod/orders/app.yaml", "pool.size", "8", "-m", "grow"))
                 .isZero();
         assertThat(run("", "unset", "prod/orders/app.yaml", "pool.size")).isZero();
-        assertThat(run("v: 2", "gray", "set", "prod/orders/app.yaml", "canary", "-f", "-", "--percent", "10"))
+        assertThat(run("v: 2", "canary", "set", "prod/orders/app.yaml", "canary", "-f", "-", "--percent", "10"))
                 .isZero();
-        assertThat(run("", "gray", "promote", "prod/orders/app.yaml", "canary")).isZero();
+        assertThat(run("", "canary", "release", "prod/orders/app.yaml", "canary"))
+                .isZero();
         assertThat(run("", "change", "submit", "prod", "c1")).isZero();
         assertThat(run("", "change", "rollback", "prod", "c1", "-m", "why")).isZero();
-        assertThat(run("", "effective", "prod/orders", "--label", "zone=a")).isZero();
-        assertThat(run("", "settings", "env", "prod", "--approvals", "2")).isZero();
+        assertThat(run("", "application", "effective", "prod/orders", "--label", "zone=a"))
+                .isZero();
+        assertThat(run("", "environment", "settings", "prod", "--approvals", "2"))
+                .isZero();
 
         assertThat(seen.stream().map(Seen::call))
                 .containsExactly(
@@ -300,7 +303,7 @@ final class AttuneCliTest {
         answer(401, "{\"code\":\"UNAUTHENTICATED\",\"detail\":\"x\"}");
 
         assertThat(run("", "list", "e/a")).isEqualTo(ExitCode.DENIED.number());
-        assertThat(run("", "env", "e/a", "--timeout", "1")).isEqualTo(ExitCode.DENIED.number());
+        assertThat(run("", "application", "variables", "e/a", "--timeout", "1")).isEqualTo(ExitCode.DENIED.number());
         assertThat(err())
                 .contains("refused the token in the variable ATTUNE_TOKEN")
                 .doesNotContain("no node answer")
@@ -379,7 +382,7 @@ final class AttuneCliTest {
         answer(200, RELEASE);
         Files.writeString(folder.resolve("prod.env"), "APP_A=1\nOTHER=x\nAPP_B='b c'\n");
 
-        assertThat(run("", "import", "e/a/app.properties", "prod.env", "--prefix", "APP_"))
+        assertThat(run("", "file", "import", "e/a/app.properties", "prod.env", "--prefix", "APP_"))
                 .isZero();
 
         assertThat(seen).extracting(Seen::body).containsExactly("", "A=1\nB=b c\n");
@@ -391,7 +394,7 @@ final class AttuneCliTest {
         Files.writeString(Files.createDirectory(folder.resolve("conf")).resolve("a.yaml"), "x: 1 # kept\n");
         Files.writeString(folder.resolve("conf/b.properties"), "y=2\n");
 
-        assertThat(run("", "import", "e/a", "conf")).isZero();
+        assertThat(run("", "file", "import", "e/a", "conf")).isZero();
 
         assertThat(seen)
                 .filteredOn(each -> each.call().startsWith("PUT"))
@@ -408,7 +411,7 @@ final class AttuneCliTest {
         });
         for (String name : List.of("a.txt", "b.txt", "c.txt")) Files.writeString(folder.resolve(name), "x");
 
-        assertThat(run("", "import", "e/a", ".")).isEqualTo(ExitCode.CONFLICT.number());
+        assertThat(run("", "file", "import", "e/a", ".")).isEqualTo(ExitCode.CONFLICT.number());
 
         assertThat(out()).contains("e/a/a.txt").doesNotContain("b.txt");
         assertThat(err()).contains("locked", "stopped at e/a/b.txt", "1 of 3");

@@ -304,7 +304,7 @@ public final class Config implements AutoCloseable {
     }
 
     /**
-     * Marks keys as used, so that {@code attune unused} omits them. Call this method if you read keys without the
+     * Marks keys as used, so that {@code attune application unused} omits them. Call this method if you read keys without the
      * getters, for example from a snapshot.
      */
     public void markUsed(Collection<String> keys) {

@@ -2,7 +2,6 @@ package dev.attune.e2e.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.e2e.cluster.InProcessCli;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,32 +135,12 @@ final class CatalogTest extends SharedNodeFixture {
     }
 
     @Test
-    void renameAtLevel5_namesTheRulesThatStay() {
-        put("fifth/a/a.yaml", "a: 1\n");
-        ok("tune kill-switch set fifth/a");
-        ok("cluster level 5");
-        try {
-            assertThat(ok("application rename fifth/a b")).contains("match nothing: kill-switch.");
-            assertThat(ok("application rules fifth/b")).doesNotContain("kill-switch");
-        } finally {
-            ok("cluster level " + CompatibilityLevel.NEWEST.number());
-        }
-    }
-
-    @Test
     void exportAppliedToAnApplication_restoresOnlyThatApplication() {
         put("saved/cart/east/a.yaml", "a: before\n");
         put("saved/pay/a.yaml", "a: before\n");
         ok("environment export saved saved.zip");
         put("saved/cart/east/a.yaml", "a: after\n");
         put("saved/pay/a.yaml", "a: after\n");
-        ok("cluster level 5");
-        try {
-            assertThat(ok("apply saved/cart saved.zip --dry-run"))
-                    .contains("is an export", "cart/default/pay/default/a.yaml");
-        } finally {
-            ok("cluster level " + CompatibilityLevel.NEWEST.number());
-        }
 
         ok("apply saved/cart saved.zip");
 

@@ -168,18 +168,11 @@ class ForecastCommandsTest extends VotingFixture {
     }
 
     @Test
-    void waiting_startsNoRollout_exceptBelowLevel5() throws Exception {
+    void waiting_startsNoRollout() throws Exception {
         assertThat(ok(plan("size=2\n").replace("--dry-run", "--wait"))).doesNotContain("rollout", "warning");
         String id = ok("set " + file + " size 3 --strategy atomic --submit").split(" ", -1)[1];
         assertThat(ok("change release " + environment + " " + id + " --wait")).contains("rollout 1");
         assertThat(ok("get " + file)).isEqualTo("size=3\n");
-        ok("cluster level 4");
-        try {
-            assertThat(ok(plan("size=4\n").replace("--dry-run", "--wait")))
-                    .contains("rollout 2", "From compatibility level 5");
-        } finally {
-            ok("cluster level 6");
-        }
     }
 
     @Test

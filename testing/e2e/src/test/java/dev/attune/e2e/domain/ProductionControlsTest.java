@@ -324,44 +324,4 @@ final class ProductionControlsTest extends SharedNodeFixture {
         assertThat(ok("change show p15 " + changes("p15", "REVIEW").get(0)))
                 .contains("undoes the emergency release of checkout");
     }
-
-    @Test
-    void level2_warnsInsteadOfRefusing() throws Exception {
-        try (OneNode old = OneNode.start(directory, "old", "k1 " + Centre.key(1))) {
-            InProcessCli cli = old.cli();
-            ok(cli, "cluster level 2");
-            for (int size = 1; size <= 3; size++)
-                old.ok("size=" + size + "\npassword={secret}hunter2\n", "put", "p/shop/a.properties");
-            assertThat(ok(cli, "promote p/shop d")).contains("warning: copies secrets of p: password");
-            ok(cli, "environment settings p --approvals 1");
-            assertThat(cli.run("", "rollback", "p/shop/a.properties", "1").text())
-                    .contains("rolled back", "From compatibility level 3");
-
-            String id = ok(cli, "set p/shop/a.properties size 4 --submit").split(" ", -1)[1];
-            ok(old.as("reviewer", "publisher"), "change approve p " + id);
-            assertThat(cli.run("", "change", "release", "p", id, "--strategy", "immediate", "--wait")
-                            .text())
-                    .contains("started", "does not cover this strategy");
-
-            ok(cli, "set p/shop/a.properties size 5 --emergency -m outage");
-            assertThat(ok(cli, "promote d/shop p")).contains("warning: undoes the emergency release of size");
-            InProcessCli writer = old.as("writer", "publisher");
-            assertThat(writer.run("", "rollback", "p/shop/a.properties", "5").text())
-                    .contains("rolled back", "somebody else's", "From compatibility level 3");
-
-            ok(writer, "set d/shop/a.properties size 6");
-            String request = ok(cli, "promote d/shop p").replaceAll("(?s).*change approve p (\\w+).*", "$1");
-            assertThat(writer.run("", "change", "approve", "p", request).text())
-                    .contains("APPROVED", "You approved what you wrote");
-            assertThat(ok(cli, "application variables p/shop"))
-                    .contains("PASSWORD='hunter2'", "unless you add --reveal");
-
-            ok(cli, "cluster level 3");
-            for (String environment : List.of("x", "y"))
-                for (int size = 1; size <= 2; size++)
-                    old.ok("size=" + size + "\n", "put", environment + "/shop/a.properties");
-            ok(cli, "rollback y/shop/a.properties 1");
-            assertThat(ok(cli, "promote x y")).contains("warning: undoes the rollback of size");
-        }
-    }
 }

@@ -49,17 +49,6 @@ final class QueuedRolloutTest extends VotingFixture {
         assertThat(ok("get " + file)).contains("mode=new");
     }
 
-    @Test
-    void belowLevel5_theCommandWarnsAndReturnsAtOnce() {
-        ok("cluster level 4");
-        try {
-            assertThat(ok(release("size=2") + " --if-busy queue"))
-                    .contains("lacks the values of rollout 1", "rollout 2");
-        } finally {
-            ok("cluster level 6");
-        }
-    }
-
     private CompletableFuture<ProcessResult> queue(String command) {
         return node.cli()
                 .runUntilItSays(

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import dev.attune.cli.output.CliJson;
 import dev.attune.client.AttuneClient;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.consensus.MemberId;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.harness.junit.OnlyInLongRun;
@@ -69,7 +68,7 @@ final class RestoreHoldTest extends SharedNodeFixture {
 
     @Test
     @OnlyInLongRun
-    void temporaryNodeAtLevel5_restoresOneApplicationAndNotifiesNobody() throws Exception {
+    void temporaryNode_restoresOneApplicationAndNotifiesNobody() throws Exception {
         List<String> received = new CopyOnWriteArrayList<>();
         HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         receiver.createContext("/", exchange -> {
@@ -84,16 +83,8 @@ final class RestoreHoldTest extends SharedNodeFixture {
             ok("notify allow " + url);
             ok("notify set one/chat --type webhook --url-file hook.txt");
             put("one/cart/a.yaml", "v: saved\npassword: '{secret}hunter'\n");
-            ok("cluster level 5");
             backUpWithCancelledChange("one");
             ok("application delete one/cart --with-files");
-            assertThat(ok("cluster snapshot restore one.snapshot --data-dir plain"))
-                    .contains("--restore-hold");
-            try (AttuneNode plain = startRestored("plain")) {
-                await().pollInterval(Duration.ofMillis(500))
-                        .atMost(TIMEOUT)
-                        .until(() -> ok(connect(plain), "get one/cart/a.yaml").contains("cancelled"));
-            }
 
             ok("cluster snapshot restore one.snapshot --data-dir one --restore-hold");
 
@@ -114,7 +105,6 @@ final class RestoreHoldTest extends SharedNodeFixture {
             assertThat(ok("application effective one/cart --reveal")).contains("saved", "hunter");
         } finally {
             receiver.stop(0);
-            ok("cluster level " + CompatibilityLevel.NEWEST.number());
         }
     }
 

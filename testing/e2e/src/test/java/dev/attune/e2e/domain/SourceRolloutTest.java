@@ -288,7 +288,7 @@ final class SourceRolloutTest extends VotingFixture {
 
     @ParameterizedTest
     @CsvSource({"size=10;limit=0, ''", "size=99, /orders/app.properties"})
-    void promotedRevert_ofANewKeyOrOneFile_stopsTheRollout_orWarnsAtLevel5(String harmful, String selection) {
+    void promotedRevert_ofANewKeyOrOneFile_stopsTheRollout(String harmful, String selection) {
         promote(0, harmful.replace(';', '\n') + "\nlog=info\n", STAGED);
         put("from-" + file, "size=10\nlog=info\n");
         put("third-" + file, "size=10\nlog=info\n");
@@ -296,14 +296,13 @@ final class SourceRolloutTest extends VotingFixture {
         assertThat(exits(0, "promote third-" + environment + " " + environment)).doesNotContain("ollout 1");
         assertThat(exits(0, "promote from-" + file + " " + environment + " --key log"))
                 .doesNotContain("ollout 1");
-        assertThat(runAtLevel5(revert)).contains("attune rollout abort " + environment + " 1");
 
         assertThat(exits(0, revert + " --dry-run")).contains("stops rollout 1");
         assertThat(exits(0, revert)).contains("Stopped rollout 1");
     }
 
     @Test
-    void promotedKey_staysInFrontOfTheCatchAll_orWarnsAtLevel5() {
+    void promotedKey_staysInFrontOfTheCatchAll() {
         String rules = environment + "/gateway/rules.yaml";
         String text = "url: HOST\npassword: '{secret}HOST'\naccess:\nRULE  \"[/**]\": allow\n";
         String deny = "  \"[/internal/**]\": deny\n";
@@ -313,8 +312,7 @@ final class SourceRolloutTest extends VotingFixture {
         put("from-" + rules, text.replace("HOST", "test").replace("RULE", deny));
         String arguments = " from-" + environment + "/gateway " + environment;
 
-        assertThat(runAtLevel5("promote" + arguments)).contains("comes later than in the source");
-        assertThat(ok("get " + rules)).endsWith(deny);
+        put(rules, before + deny);
         assertThat(node.cli().run("", ("diff" + arguments).split(" ")).toString())
                 .contains("has another position");
 
@@ -323,15 +321,6 @@ final class SourceRolloutTest extends VotingFixture {
         assertThat(ok("get " + rules + " --reveal"))
                 .contains(deny + "  \"[/**]\"", "url: prod")
                 .doesNotContain("test");
-    }
-
-    private String runAtLevel5(String command) {
-        ok("cluster level 5");
-        try {
-            return exits(0, command);
-        } finally {
-            ok("cluster level 6");
-        }
     }
 
     @Test

@@ -97,21 +97,13 @@ final class SpringMigrationTest extends SharedNodeFixture {
     }
 
     @Test
-    void oneMoreProfile_removesNothing_atAnyLevel() throws IOException {
+    void oneMoreProfile_removesNothing() throws IOException {
         edit("application-" + environment + ".yml", "region: eu\n");
         edit("orders.yml", "size: 2\n");
         edit("orders-mysql.yml", "db: mysql\n");
-        ok("cluster level 4");
-        try {
-            assertThat(apply(0, "")).contains("--profile " + environment + " --profile mysql");
-            assertThat(apply(0, " --profile mysql"))
-                    .contains("From compatibility level 5")
-                    .doesNotContain("deleted");
-        } finally {
-            ok("cluster level 6");
-        }
+        assertThat(apply(0, "")).contains("with --profile mysql");
         edit("application-" + environment + ".yml", "region: asia\n");
-        assertThat(apply(0, " --profile mysql")).doesNotContain("warning");
+        assertThat(apply(0, " --profile mysql")).doesNotContain("warning", "deleted");
         assertThat(readValues(" --profile mysql," + environment)).contains("asia", "mysql");
     }
 

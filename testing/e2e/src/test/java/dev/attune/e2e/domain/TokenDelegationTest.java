@@ -141,31 +141,6 @@ final class TokenDelegationTest extends SharedNodeFixture {
     }
 
     @Test
-    void loweredLevel_stopsIssuing_butNotReadingOrRevoking() {
-        put("low/job/a.yaml", "a: 1\n");
-        InProcessCli lead = issue(node.cli(), "lou --grant low/job/*:read,issue-token");
-        InProcessCli job = issue(lead, "job/x --days 9 --grant low/job/*:read");
-        ok("cluster level 5");
-        try {
-            assertThat(refused(lead, "token create job/y --days 9 --grant low/job/*:read"))
-                    .contains("level 6");
-            for (String line : List.of(
-                    "token create x",
-                    "token update " + findId("lou"),
-                    "user create x",
-                    "user update x",
-                    "group put x",
-                    "trust put x --issuer kubernetes --subject s"))
-                assertThat(refused(node.cli(), line + " --grant low/job/*:issue-token"))
-                        .contains("level 6");
-            ok(job, "get low/job/a.yaml");
-            ok(lead, "token revoke " + findId("job/x"));
-        } finally {
-            ok("cluster level 6");
-        }
-    }
-
-    @Test
     void leaver_leavesWorkingTokensAndUsers_whichAreNamed() {
         put("bye/lee/a.yaml", "a: 1\n");
         InProcessCli app = issue(

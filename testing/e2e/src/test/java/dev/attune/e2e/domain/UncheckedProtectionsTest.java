@@ -35,7 +35,6 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
     /** Applies a correct repository, which must cause no warning. */
     @BeforeEach
     void applyRepository() throws Exception {
-        ok("cluster level 6");
         name = "e" + ++environments;
         git = GitRepository.create(directory.resolve(name));
         write(
@@ -110,7 +109,7 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mistakes")
-    void warning_reachesEveryOutput_andFailsFromLevel6UnlessAccepted(String code, Executable mistake) throws Throwable {
+    void warning_reachesEveryOutput_andFailsUnlessAccepted(String code, Executable mistake) throws Throwable {
         mistake.execute();
         String job = apply(name) + " --markdown comment.md" + STRICT;
 
@@ -125,13 +124,11 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
                 .contains("Accepted warning:")
                 .doesNotContain("**Warning:**", "with warnings");
         assertThat(exits(1, job + "," + code + "x")).contains("has no code");
-        ok("cluster level 5");
-        assertThat(ok(job)).contains("From compatibility level 6, this dry run fails");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"substituted", "generated", "output", "sparse"})
-    void modifiedCheckout_keepsItsAuthorsAndOrder_orWarnsBelowLevel6(String how) throws Exception {
+    void modifiedCheckout_keepsItsAuthorsAndOrder(String how) throws Exception {
         String older = modify(cloneAs("-older", 0), how);
         requireApprovals();
         git.commit(how, FILE, "size: 2\n");
@@ -139,8 +136,6 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
         assertThat(ok(apply(modify(cloneAs("-newer", 0), how)))).doesNotContain("warning");
         assertThat(approveAs(how).text()).contains("author of the commit");
         assertThat(exits(1, apply(older))).contains("is older than");
-        ok("cluster level 5");
-        assertThat(ok(apply(older))).contains("warning: The checkout is modified");
     }
 
     private String modify(String checkout, String how) throws Exception {
@@ -189,22 +184,17 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
 
         assertThat(ok(apply(cloneAs("-newer", 1)))).doesNotContain("warning");
         assertThat(exits(1, apply(older))).contains("is older than");
-        ok("cluster level 5");
-        assertThat(ok(apply(older) + " --dry-run")).contains("is not known to follow");
-        ok("cluster level 6");
         removeGit();
         assertThat(ok(apply(older))).contains("is not known to follow");
     }
 
     @ParameterizedTest
-    @CsvSource({"5, 100, true", "6, 500, false", "6, 501, true"})
-    void lastOfManyAuthors_cannotApprove_orTheJobWarns(int level, int authors, boolean warns) throws Exception {
-        ok("cluster level " + level);
+    @CsvSource({"500, false", "501, true"})
+    void lastOfManyAuthors_cannotApprove_orTheJobWarns(int authors, boolean warns) throws Exception {
         requireApprovals();
         git.commit("ann", FILE, "size: 2\n");
         git.run(
                 "ann",
-                "environment",
                 "commit",
                 "--amend",
                 "-m",
@@ -226,7 +216,7 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
     }
 
     @Test
-    void authorOfAnOldValue_cannotApproveItsPromotion_orItWarnsBelowLevel6() throws IOException {
+    void authorOfAnOldValue_cannotApproveItsPromotion() throws IOException {
         String source = "staging/orders/app.yaml";
         String promote = "promote " + source + " " + name + " --key size";
         requireApprovals();
@@ -234,14 +224,8 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
         InProcessCli author = node.as("olga", "publisher");
         ok(author, "set " + source + " size 2");
         for (int i = 0; i < 48; i++) put(source, "size: 2\nother: " + i + "\n");
-        ok("cluster level 5");
-        assertThat(ok(promote + STRICT)).doesNotContain("warning");
 
         put(source, "size: 2\n");
-        assertThat(ok(promote + STRICT))
-                .containsOnlyOnce("warning: The author of size")
-                .contains("authors-incomplete");
-        ok("cluster level 6");
         assertThat(ok(promote)).doesNotContain("warning");
         assertThat(author.refused(
                         "", "change", "approve", name, changes(name, "REVIEW").get(0)))

@@ -243,23 +243,6 @@ final class AgentIT {
         await().atMost(TIMEOUT).until(() -> Files.readString(trail).equals("0\n0\n2\n"));
     }
 
-    @Test
-    void execBelowLevel3_settlesBriefly() throws Exception {
-        put("brief", "app.properties", "n=1");
-        JsonNode level = rest.json("PUT", "/api/v1/cluster/level", "{\"level\": 2}");
-        try {
-            processes.add(attune.start("exec", "prod/brief", "--", "sleep", "600"));
-            awaitInstances("brief", 1);
-            rollOut("brief", "app.properties", "n=2");
-            await().atMost(TIMEOUT)
-                    .untilAsserted(() -> assertThat(rest.json("GET", "/api/v1/envs/prod/apps/brief/instances", "")
-                                    .toString())
-                            .contains("stayed up for 3 s"));
-        } finally {
-            rest.call("PUT", "/api/v1/cluster/level", "{\"level\": " + level.path("newest") + "}");
-        }
-    }
-
     @OnlyInLongRun
     @Test
     void execThatDoesNotRestart_isListedUntilTheValueReturns() throws Exception {

@@ -108,9 +108,9 @@ final class SignalsIT {
 
     @Test
     void whatOpenTelemetryExports_isListedAskedAndDrawn() throws Exception {
-        assertThat(ok("signals", "settings", APPLICATION)).contains("no settings");
+        assertThat(ok("metrics", "settings", APPLICATION)).contains("no settings");
         assertThat(ok(
-                        "signals",
+                        "metrics",
                         "settings",
                         APPLICATION,
                         "--keep",
@@ -145,34 +145,34 @@ final class SignalsIT {
         load.start();
         try {
             Awaitility.await().atMost(Duration.ofSeconds(90)).untilAsserted(() -> {
-                JsonNode median = json("signals", "query", APPLICATION, "quantile(0.5, request_duration_seconds, 5s)");
+                JsonNode median = json("metrics", "query", APPLICATION, "quantile(0.5, request_duration_seconds, 5s)");
                 // All that is known is the bucket.
                 assertThat(median.path("value").asDouble())
                         .as(median.toString())
                         .isBetween(0.025, 0.05);
-                JsonNode rate = json("signals", "query", APPLICATION, "rate(served_total, 5s)");
-                JsonNode failed = json("signals", "query", APPLICATION, "rate(served_total{outcome=\"failed\"}, 5s)");
+                JsonNode rate = json("metrics", "query", APPLICATION, "rate(served_total, 5s)");
+                JsonNode failed = json("metrics", "query", APPLICATION, "rate(served_total{outcome=\"failed\"}, 5s)");
                 assertThat(failed.path("value").asDouble() / rate.path("value").asDouble())
                         .as(failed + " of " + rate)
                         .isCloseTo(0.1, within(0.03));
             });
-            assertThat(ok("signals", "query", APPLICATION, "avg(queue_size, 5s)"))
+            assertThat(ok("metrics", "query", APPLICATION, "avg(queue_size, 5s)"))
                     .contains("avg(queue_size, 5s)");
             Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(
-                            ok("signals", "show", APPLICATION, "queue_size"))
+                            ok("metrics", "show", APPLICATION, "queue_size"))
                     .contains("7", "otel-1"));
         } finally {
             load.interrupt();
             load.join();
         }
-        assertThat(ok("signals", "list", APPLICATION))
+        assertThat(ok("metrics", "list", APPLICATION))
                 .contains("METRIC", "request_duration_seconds", "served_total", "series with a history");
-        assertThat(ok("signals", "sources", APPLICATION)).contains("otel-1", "otlp");
+        assertThat(ok("metrics", "sources", APPLICATION)).contains("otel-1", "otlp");
         JsonNode templates =
-                json("signals", "templates", APPLICATION, "--level", "ERROR").path("templates");
+                json("metrics", "templates", APPLICATION, "--level", "ERROR").path("templates");
         assertThat(templates).hasSize(1);
         assertThat(templates.path(0).path("template").asText()).isEqualTo("Order <num> timed out");
-        assertThat(ok("signals", "templates", APPLICATION)).contains("LEVEL", "Order <num> timed out");
+        assertThat(ok("metrics", "templates", APPLICATION)).contains("LEVEL", "Order <num> timed out");
     }
 
     @Test
@@ -188,13 +188,13 @@ final class SignalsIT {
 
     @Test
     void aMistake_isToldWithTheWayOut() throws Exception {
-        ProcessResult address = attune.run("", "signals", "list", "exporting");
+        ProcessResult address = attune.run("", "metrics", "list", "exporting");
         assertThat(address.code()).isEqualTo(2);
         assertThat(address.err()).contains("expected: env/app");
-        ProcessResult expression = attune.run("", "signals", "query", APPLICATION, "rate(served_total)");
+        ProcessResult expression = attune.run("", "metrics", "query", APPLICATION, "rate(served_total)");
         assertThat(expression.code()).isNotZero();
         assertThat(expression.err()).contains("no matching overload");
-        ProcessResult last = attune.run("", "signals", "query", APPLICATION, "rate(x{}, 1m)", "--since", "soon");
+        ProcessResult last = attune.run("", "metrics", "query", APPLICATION, "rate(x{}, 1m)", "--since", "soon");
         assertThat(last.code()).isEqualTo(2);
         assertThat(last.err()).contains("expected: a time such as");
     }

@@ -31,8 +31,6 @@ public final class ApiWords {
     private static final Map<String, String> METRIC_KINDS =
             Map.of("level", "gauge", "events", "counter", "distribution", "histogram");
 
-    public static final ApiWords READABLE = new ApiWords();
-
     private ApiWords() {}
 
     /** Returns the word for the state of a rollout, an instance, a change request or a metric check. */

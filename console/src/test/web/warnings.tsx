@@ -30,11 +30,12 @@ test("a warning without a code gets its own line, unless a dry run has received 
 });
 
 test("an accepted vote with a warning does not look clean", () => {
-  const vote = { outcome: "accepted", summary: "accepted", codedWarnings: [] };
+  const vote = { outcome: "accepted", summary: "accepted" };
   match(render(<Forecast vote={vote} />), /data-tone="done"/);
   const row = { application: "shop", key: "url", effect: "live", detail: "x", warning: false, instances: 1 };
   doesNotMatch(render(<Forecast vote={{ ...vote, forecast: [row] }} />), /data-tone="warning"/);
-  match(render(<Forecast vote={{ ...vote, forecast: [{ ...row, detailWarns: true }] }} />), /data-tone="warning"/);
+  const unchecked = { ...row, detail: "not checked: no validator" };
+  match(render(<Forecast vote={{ ...vote, forecast: [unchecked] }} />), /data-tone="warning"/);
   match(render(<Forecast vote={{ ...vote, codedWarnings }} />), /data-tone="warning".*matches nothing/s);
 });
 

@@ -833,7 +833,6 @@ export interface components {
         DryRunResponse: {
             changes: components["schemas"]["ValidChange"][];
             problems: components["schemas"]["FileProblem"][];
-            warnings?: string[];
             conditions?: string[];
             codedWarnings?: components["schemas"]["CodedWarning"][];
         };
@@ -2245,9 +2244,9 @@ export interface components {
             text?: string;
             /** @description Present if the content is not UTF-8. */
             base64?: string;
-            /** @description Secrets that are copied or left empty, and undone emergency releases. */
+            /** @description The messages of codedWarnings. */
             warnings?: string[];
-            /** @description The same warnings with their codes. */
+            /** @description Secrets that are copied or left empty, and undone emergency releases. */
             codedWarnings?: components["schemas"]["CodedWarning"][];
         };
         PublishResponse: {
@@ -3150,7 +3149,6 @@ export interface components {
             outcome: string;
             summary: string;
             forecast?: components["schemas"]["VoteResponseKey"][];
-            gaps?: string[];
             codedWarnings?: components["schemas"]["CodedWarning"][];
         };
         VoteResponseKey: {
@@ -3162,8 +3160,6 @@ export interface components {
             warning: boolean;
             /** Format: int32 */
             instances: number;
-            /** @description True if the detail is a warning of the instances. */
-            detailWarns?: boolean;
         };
         WithdrawnChanges: {
             withdrawn: string[];

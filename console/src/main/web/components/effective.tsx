@@ -11,10 +11,10 @@ import { formatLabels } from "../text/labels";
 
 /** What the server delivers to one instance, after imports, overlays, canary rules and placeholders. */
 export function EffectiveDialog({ env, instance }: { env: string; instance: Instance }) {
-  const { id, application, cluster, dataCentre, ip, labels } = instance;
+  const { id, application, cluster, dataCentre: dataCenter, ip, labels } = instance;
   const effective = useLive<EffectiveConfig>(
     api`envs/${env}/apps/${application}/effective`,
-    { instance: id, cluster, dataCentre, ip, labels: formatLabels(labels).join(","), secrets: "mask", render: "true" },
+    { instance: id, cluster, dataCenter, ip, labels: formatLabels(labels).join(","), secrets: "mask", render: "true" },
     ONCE,
   );
   return (

@@ -10,18 +10,21 @@ import { EFFECT_TONES } from "./instances";
 
 type Row = NonNullable<VoteResponse["forecast"]>[number];
 
-const hasWarning = (row: Row) => row.warning || row.detailWarns === true;
+/** The starts of the details in which an instance warns, as in `KeyStatus`. */
+const WARNING_DETAIL = /^(not checked: |a placeholder stays unresolved, |needs a new build, )/;
+
+const hasWarning = (row: Row) => row.warning || WARNING_DETAIL.test(row.detail);
 
 /** The vote of the running instances on unpublished content, and what each changed key would do. */
 export function Forecast({ vote }: { vote: VoteResponse }) {
   const { outcome, summary, forecast = [] } = vote;
-  const gaps = vote.codedWarnings?.map(({ message }) => message) ?? [];
-  const warns = gaps.length > 0 || forecast.some(hasWarning);
+  const warnings = vote.codedWarnings?.map(({ message }) => message) ?? [];
+  const warns = warnings.length > 0 || forecast.some(hasWarning);
   const tone = outcome === "rejected" ? "failed" : warns ? "warning" : outcome === "accepted" ? "done" : "idle";
   return (
     <>
       <Notice tone={tone}>
-        <strong>{t.voteOfInstances}</strong> {[summary, ...gaps].map((text) => localize(text)).join("; ")}
+        <strong>{t.voteOfInstances}</strong> {[summary, ...warnings].map((text) => localize(text)).join("; ")}
       </Notice>
       {forecast.length > 0 && (
         <Card title={t.forecast}>

@@ -40,7 +40,8 @@ export async function reviewPromotion(env: string, selection: Selection, warning
       }),
   );
   if (drafts.length === 0) throw invalidInput(listRemarks(planned).join(" ") || t.noDifferences);
-  warnings.push(...planned.files.flatMap((file) => (file.warnings ?? []).map((text) => `${fileLabel(file)}: ${text}`)));
+  for (const file of planned.files)
+    for (const { message } of file.codedWarnings ?? []) warnings.push(`${fileLabel(file)}: ${message}`);
   openDialog(<PromotionDialog {...{ env, selection, planned, drafts, warning, warnings }} />);
 }
 

@@ -110,11 +110,6 @@ public record KeyStatus(String key, Effect effect, String detail) {
         return detail.startsWith(CONDITION_FIXED);
     }
 
-    /** Returns whether the detail is a warning of the instance. */
-    public boolean hasWarning() {
-        return detail.startsWith(NOT_CHECKED) || detail.startsWith(VARIABLE_UNSET) || hasFixedCondition();
-    }
-
     private static String truncate(String text, int lengthMax) {
         if (text.length() <= lengthMax) return text;
         return text.substring(0, Character.isHighSurrogate(text.charAt(lengthMax - 1)) ? lengthMax - 1 : lengthMax);

@@ -123,11 +123,7 @@ public final class SourceClient {
                 plan.files().stream().allMatch(each -> each.drift().kind() == DriftState.SAME);
         return onlySettings && vote.outcome().equals(VoteResponse.UNCHECKED)
                 ? new VoteResponse(
-                        vote.outcome(),
-                        "not checked: no file's content changes",
-                        vote.forecast(),
-                        vote.gaps(),
-                        vote.codedWarnings())
+                        vote.outcome(), "not checked: no file's content changes", vote.forecast(), vote.codedWarnings())
                 : vote;
     }
 

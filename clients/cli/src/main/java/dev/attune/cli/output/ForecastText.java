@@ -38,16 +38,8 @@ public final class ForecastText {
     /** Returns all warnings of a vote. */
     public static List<CodedWarning> listWarnings(VoteResponse vote) {
         Set<CodedWarning> all = new LinkedHashSet<>(findKeyWarnings(vote).values());
-        all.addAll(listGaps(vote));
         all.addAll(ApiValues.orEmpty(vote.codedWarnings()));
         return List.copyOf(all);
-    }
-
-    /** Returns the gaps of a vote with their codes. */
-    public static List<CodedWarning> listGaps(VoteResponse vote) {
-        return ApiValues.orEmpty(vote.gaps()).stream()
-                .map(each -> CodedWarning.find(vote.codedWarnings(), each))
-                .toList();
     }
 
     /** Returns the rows of the forecast that have a warning. */
@@ -57,7 +49,7 @@ public final class ForecastText {
         return found;
     }
 
-    /** Returns the warning that an instance has put into the detail of a status, where it does not fail released pipelines. */
+    /** Returns the warning that an instance has put into the detail of a status. */
     public static Optional<WarningCode> findCodeInDetail(String detail) {
         return CODES_BY_PREFIX.entrySet().stream()
                 .filter(each -> detail.startsWith(each.getKey()))

@@ -19,10 +19,10 @@ final class ForecastTextTest {
                         KeyStatus.CONDITION_FIXED + "Audit",
                         KeyStatus.NOT_VALIDATED,
                         ChangeForecast.REMOVED_BUT_READ)
-                .map(detail -> new VoteResponse.Key("shop", "size", "live", detail, false, 1, null))
+                .map(detail -> new VoteResponse.Key("shop", "size", "live", detail, false, 1))
                 .toList();
 
-        assertThat(ForecastText.listWarnings(new VoteResponse(VoteResponse.ACCEPTED, "", keys, List.of(), null)))
+        assertThat(ForecastText.listWarnings(new VoteResponse(VoteResponse.ACCEPTED, "", keys, null)))
                 .extracting(CodedWarning::code)
                 .containsExactly("variable-unset", "condition-fixed", "key-not-checked", "key-removed");
     }

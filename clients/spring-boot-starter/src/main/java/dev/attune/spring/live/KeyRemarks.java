@@ -14,8 +14,8 @@ import java.util.Set;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
- * The findings of an attempt that concern no running bean. Their warnings travel in the detail of a status, because released CLIs fail
- * on every {@link ChangeForecast.Warning}. Not thread-safe.
+ * The findings of an attempt that concern no running bean. Their warnings travel in the detail of a status,
+ * where the CLI finds their codes. Not thread-safe.
  */
 final class KeyRemarks {
     private static final ConfigurationPropertyName LOG_LEVELS = ConfigurationPropertyName.of("logging.level");

@@ -9,14 +9,12 @@ import org.jspecify.annotations.Nullable;
  * The result of a dry run.
  *
  * @param changes the valid files; a change that exceeds a transaction is split
- * @param warnings the overlays and canary rules that would miss the change, and the tuning that it would end; null for none
  * @param conditions the approvals and freezes that a release would meet; null for none
- * @param codedWarnings all warnings, including those above; null for none
+ * @param codedWarnings null for none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DryRunResponse(
         List<ValidChange> changes,
         List<FileProblem> problems,
-        @Nullable List<String> warnings,
         @Nullable List<String> conditions,
         @Nullable List<CodedWarning> codedWarnings) {}

@@ -11,18 +11,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param outcome {@code accepted}, {@code rejected}, or {@code unchecked} if no instance of an affected application has voted
  * @param summary one sentence, which names the instance and its reason after a rejection
- * @param forecast what each changed key would do, warnings first. Null from an earlier node
- * @param gaps one sentence for each group of instances or keys that the forecast does not cover, and for each tuned value that would be
- *     replaced. Null from an earlier node
- * @param codedWarnings the gaps with their codes, and all other warnings except those of the forecast. Null for none
+ * @param forecast what each changed key would do, warnings first. Null if no vote was held
+ * @param codedWarnings all warnings except those of the forecast, such as the instances and keys that it does not cover. Null for none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record VoteResponse(
-        String outcome,
-        String summary,
-        @Nullable List<Key> forecast,
-        @Nullable List<String> gaps,
-        @Nullable List<CodedWarning> codedWarnings) {
+        String outcome, String summary, @Nullable List<Key> forecast, @Nullable List<CodedWarning> codedWarnings) {
     /** The outcome if an instance has agreed and none objects. */
     public static final String ACCEPTED = "accepted";
 
@@ -37,7 +31,6 @@ public record VoteResponse(
      *
      * @param detail the component, the overriding source or the cause of the warning; empty for none. It contains no secret
      * @param warning whether the key is set but not read, removed although it is read, or not checked
-     * @param detailWarns true if the detail is a warning of the instances; otherwise null. Unlike {@code warning}, released CLIs do not fail on it
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Key(
@@ -47,11 +40,10 @@ public record VoteResponse(
                     String effect,
             String detail,
             boolean warning,
-            int instances,
-            @JsonPropertyDescription("True if the detail is a warning of the instances.") @Nullable Boolean detailWarns) {}
+            int instances) {}
 
     /** Creates a response without a forecast. */
     public VoteResponse(String outcome, String summary) {
-        this(outcome, summary, null, null, null);
+        this(outcome, summary, null, null);
     }
 }

@@ -33,6 +33,7 @@ public record PromoteResponse(
                     List<String> lines,
             @Nullable String text,
             @JsonPropertyDescription("Present if the content is not UTF-8.") @Nullable String base64,
-            @JsonPropertyDescription("Secrets that are copied or left empty, and undone emergency releases.") @Nullable List<String> warnings,
-            @JsonPropertyDescription("The same warnings with their codes.") @Nullable List<CodedWarning> codedWarnings) {}
+            // The last release's CLI reads this.
+            @JsonPropertyDescription("The messages of codedWarnings.") @Nullable List<String> warnings,
+            @JsonPropertyDescription("Secrets that are copied or left empty, and undone emergency releases.") @Nullable List<CodedWarning> codedWarnings) {}
 }

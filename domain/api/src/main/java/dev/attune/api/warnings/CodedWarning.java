@@ -1,9 +1,5 @@
 package dev.attune.api.warnings;
 
-import dev.attune.api.ApiValues;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-
 /**
  * A doubt about a write or a rule, which does not stop it.
  *
@@ -13,14 +9,6 @@ import org.jspecify.annotations.Nullable;
 public record CodedWarning(String code, String message) {
     /** The response header with a JSON array of warnings. */
     public static final String HEADER = "Attune-Coded-Warnings";
-
-    /** Returns the warning with this message, from a field that has only messages. An earlier node sends no codes. */
-    public static CodedWarning find(@Nullable List<CodedWarning> coded, String message) {
-        return ApiValues.orEmpty(coded).stream()
-                .filter(each -> each.message.equals(message))
-                .findFirst()
-                .orElseGet(() -> WarningCode.OTHER.with(message));
-    }
 
     /** Returns this warning with its file before the message. */
     public CodedWarning about(String path) {

@@ -50,11 +50,7 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
         if (keys.stream().anyMatch(each -> each.effect().equals(VoteResponse.UNCHECKED)))
             parts.add("some keys were not checked");
         return new DryRunVote(
-                DryRunVote.Outcome.ACCEPTED,
-                String.join("; ", parts),
-                keys,
-                listGaps(),
-                silence.isPresent() ? List.of(SILENCE) : List.of());
+                DryRunVote.Outcome.ACCEPTED, String.join("; ", parts), keys, listWarnings(silence.isPresent()));
     }
 
     private List<VoteResponse.Key> listKeys() {
@@ -84,29 +80,25 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
         String effect = warning == Warning.UNCHECKED
                 ? VoteResponse.UNCHECKED
                 : status.effect().label();
-        return new VoteResponse.Key(
-                row.application,
-                status.key(),
-                effect,
-                detail,
-                warning != Warning.NONE,
-                instances,
-                status.hasWarning() ? true : null);
+        return new VoteResponse.Key(row.application, status.key(), effect, detail, warning != Warning.NONE, instances);
     }
 
-    private List<String> listGaps() {
-        List<String> gaps = new ArrayList<>();
-        for (String application : uncheckedApplications)
-            gaps.add("no instance of " + application + " has checked the release");
+    private List<CodedWarning> listWarnings(boolean hasSilence) {
+        List<CodedWarning> warnings = new ArrayList<>();
+        for (String application : uncheckedApplications) warnings.add(DryRunVote.describeUnchecked(application));
         Map<String, Integer> omitted = new TreeMap<>();
         forecasts.forEach(
                 each -> omitted.merge(each.application(), each.forecast().omitted(), Math::max));
         for (String application : votes.agreed().keySet()) {
             Integer count = omitted.get(application);
             if (count == null)
-                gaps.add("no forecast from " + application + ": its client or node has an earlier version");
-            else if (count > 0) gaps.add("the forecast omits " + count + " more keys of " + application);
+                warnings.add(WarningCode.NOT_CHECKED.with(
+                        "no forecast from " + application + ": its client or node has an earlier version"));
+            else if (count > 0)
+                warnings.add(
+                        WarningCode.NOT_CHECKED.with("the forecast omits " + count + " more keys of " + application));
         }
-        return gaps;
+        if (hasSilence) warnings.add(SILENCE);
+        return warnings;
     }
 }

@@ -34,6 +34,7 @@ public final class FileRequests {
         return route.query("instance", "id of the instance")
                 .query("cluster", "where the instance's lookup starts; default when absent")
                 .query("dataCenter", "data center of the instance, the second overlay of its lookup")
+                // The last release's CLI sends this.
                 .query("dataCentre", "alias of dataCenter")
                 .query("ip", "its address")
                 .query("labels", "its labels, as key=value with commas between them");

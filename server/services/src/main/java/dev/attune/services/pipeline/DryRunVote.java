@@ -16,7 +16,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.subscribe.ProposedWrite;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,12 +28,10 @@ import java.util.stream.Stream;
  * The result of the instances' vote on content that is not published.
  *
  * @param summary one sentence, which names the instance and its reason after a rejection
- * @param gaps what the forecast does not cover, and other warnings. Every released CLI fails {@code --fail-on-warning} on them, so
- *     a new kind belongs in {@link RequestWarnings}
- * @param coded the gaps whose code is not {@code not-checked}, and the warnings that are no gaps
+ * @param warnings what the forecast does not cover, and other warnings
  */
 public record DryRunVote(
-        Outcome outcome, String summary, List<VoteResponse.Key> forecast, List<String> gaps, List<CodedWarning> coded) {
+        Outcome outcome, String summary, List<VoteResponse.Key> forecast, List<CodedWarning> warnings) {
     public static final DryRunVote NO_VOTERS = unchecked("no voting instance reads these files");
 
     /** The verdict. */
@@ -44,10 +42,6 @@ public record DryRunVote(
         UNCHECKED
     }
 
-    public DryRunVote(Outcome outcome, String summary, List<VoteResponse.Key> forecast, List<String> gaps) {
-        this(outcome, summary, forecast, gaps, List.of());
-    }
-
     public static DryRunVote unchecked(String cause) {
         return new DryRunVote(Outcome.UNCHECKED, "not checked: " + cause, List.of(), List.of());
     }
@@ -55,7 +49,7 @@ public record DryRunVote(
     /** Returns this vote with a warning for each tuned value that the writes, planned at this revision, would replace. Blocks. */
     public DryRunVote warnOfTunedValues(DeclaredValues declared, List<Operation> writes, long revision) {
         ProposedWrite proposal = ProposedWrite.of(writes, revision);
-        List<CodedWarning> warnings = new ArrayList<>();
+        List<CodedWarning> replaced = new ArrayList<>();
         for (Coordinate file : proposal.listFiles()) {
             List<TunedKey> tuned = declared.findTuned(file, ReadLevel.atLeast(revision));
             Optional<StoredRelease> next = proposal.findNextRelease(file);
@@ -63,29 +57,31 @@ public record DryRunVote(
             Map<String, String> values = next.get().keys(file.file(), NodeLimits.parsing());
             for (TunedKey each : tuned)
                 if (!each.tuned().equals(each.declared()) && !each.tuned().equals(values.get(each.key())))
-                    warnings.add(WarningCode.TUNED_VALUE.with("policy " + each.policy() + " has tuned " + each.key()
+                    replaced.add(WarningCode.TUNED_VALUE.with("policy " + each.policy() + " has tuned " + each.key()
                             + " of " + file + " to " + each.tuned() + ", and this change replaces that value"));
         }
-        return warn(warnings);
+        return warn(replaced);
     }
 
-    /** Returns this vote without the gaps of applications that need no instance. One whose instances have abstained keeps its gap. */
+    /** Returns this vote without the warnings for applications that need no instance. One whose instances have abstained keeps its warning. */
     DryRunVote withoutGapsOf(Set<String> applications) {
-        List<String> rest = new ArrayList<>(gaps);
-        for (String each : applications)
-            if (!summary.contains(" " + each + "/")) rest.remove("no instance of " + each + " has checked the release");
-        return new DryRunVote(outcome, summary, forecast, rest, coded);
+        List<CodedWarning> rest = new ArrayList<>(warnings);
+        for (String each : applications) if (!summary.contains(" " + each + "/")) rest.remove(describeUnchecked(each));
+        return new DryRunVote(outcome, summary, forecast, rest);
+    }
+
+    /** Returns the warning for an affected application that has not voted. */
+    public static CodedWarning describeUnchecked(String application) {
+        return WarningCode.NOT_CHECKED.with("no instance of " + application + " has checked the release");
     }
 
     /** Returns this vote with further warnings. */
-    public DryRunVote warn(List<CodedWarning> warnings) {
+    public DryRunVote warn(List<CodedWarning> further) {
         return new DryRunVote(
                 outcome,
                 summary,
                 forecast,
-                Stream.concat(gaps.stream(), warnings.stream().map(CodedWarning::message))
-                        .toList(),
-                Stream.concat(coded.stream(), warnings.stream()).toList());
+                Stream.concat(warnings.stream(), further.stream()).toList());
     }
 
     /** Omits the forecasts of applications that import a changed file, and that the caller may not see. */
@@ -93,16 +89,11 @@ public record DryRunVote(
         List<VoteResponse.Key> visible = forecast.stream()
                 .filter(each -> caller.rights().allows(Verb.READ, environment, each.application(), ""))
                 .toList();
-        List<String> missing = new ArrayList<>(gaps);
-        if (visible.size() < forecast.size()) missing.add("the forecast omits applications that you may not read");
-        Map<String, CodedWarning> all = new LinkedHashMap<>();
-        missing.forEach(each -> all.put(each, WarningCode.NOT_CHECKED.with(each)));
-        Stream.concat(coded.stream(), RequestWarnings.drain().stream()).forEach(each -> all.put(each.message(), each));
+        Set<CodedWarning> all = new LinkedHashSet<>(warnings);
+        if (visible.size() < forecast.size())
+            all.add(WarningCode.NOT_CHECKED.with("the forecast omits applications that you may not read"));
+        all.addAll(RequestWarnings.drain());
         return new VoteResponse(
-                outcome.name().toLowerCase(Locale.ROOT),
-                summary,
-                visible,
-                missing,
-                ApiValues.emptyToNull(List.copyOf(all.values())));
+                outcome.name().toLowerCase(Locale.ROOT), summary, visible, ApiValues.emptyToNull(List.copyOf(all)));
     }
 }

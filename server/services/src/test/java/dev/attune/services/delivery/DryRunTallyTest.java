@@ -6,6 +6,7 @@ import dev.attune.api.warnings.CodedWarning;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.rules.Response;
 import dev.attune.services.pipeline.DryRunVote;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -19,13 +20,11 @@ class DryRunTallyTest {
     }
 
     @Test
-    void unresponsiveInstance_isAWarning_onWhichReleasedPipelinesDoNotFail() {
-        assertThat(vote(Response.State.AGREED).coded()).isEmpty();
-        assertThat(vote(Response.State.AWAITED).coded())
-                .extracting(CodedWarning::code)
-                .containsExactly("not-checked");
-        assertThat(vote(Response.State.AWAITED).gaps())
-                .isEqualTo(vote(Response.State.AGREED).gaps());
+    void unresponsiveInstance_isAWarning() {
+        List<CodedWarning> added = new ArrayList<>(vote(Response.State.AWAITED).warnings());
+        added.removeAll(vote(Response.State.AGREED).warnings());
+
+        assertThat(added).extracting(CodedWarning::code).containsExactly("not-checked");
     }
 
     private static String summarize(Response.State second) {

@@ -29,7 +29,6 @@ import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.DryRuns;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PlannedWrites;
-import dev.attune.services.pipeline.WriteChecks;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.secrets.GrantedPermissions;
@@ -90,7 +89,7 @@ final class ApplyDryRun {
 
     DryRunResponse run(List<List<DesiredFile>> changes) {
         releaseAll(changes);
-        return new DryRunResponse(valid, problems, null, null, ApiValues.emptyToNull(RequestWarnings.drain()));
+        return new DryRunResponse(valid, problems, null, ApiValues.emptyToNull(RequestWarnings.drain()));
     }
 
     /** Works like {@link #run}, but leaves the warnings with the request. */
@@ -110,10 +109,6 @@ final class ApplyDryRun {
         return new DryRunResponse(
                 valid,
                 problems,
-                WriteChecks.summarize(
-                                effects.stream().map(CodedWarning::message).toList())
-                        .map(List::of)
-                        .orElse(null),
                 ApiValues.emptyToNull(List.copyOf(conditions)),
                 ApiValues.emptyToNull(Stream.concat(effects.stream(), RequestWarnings.drain().stream())
                         .toList()));

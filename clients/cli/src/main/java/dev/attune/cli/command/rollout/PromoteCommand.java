@@ -191,10 +191,8 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
                                 ApiPath.environment(environment).resolve("vote"),
                                 new ChangeRequest(null, edits)));
         for (PromoteResponse.File file : plan.body().files())
-            for (String each : ApiValues.orEmpty(file.warnings()))
-                context.warnings()
-                        .record(CodedWarning.find(file.codedWarnings(), each)
-                                .about(file.application() + "/" + file.cluster() + "/" + file.file()));
+            for (CodedWarning each : ApiValues.orEmpty(file.codedWarnings()))
+                context.warnings().record(each.about(file.application() + "/" + file.cluster() + "/" + file.file()));
         String forecast = ForecastText.describe(vote, context.warnings());
         ObjectNode report = plan.json().deepCopy();
         report.set("vote", CliJson.tree(vote));

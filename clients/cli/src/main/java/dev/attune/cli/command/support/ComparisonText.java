@@ -53,7 +53,8 @@ public final class ComparisonText {
             for (ComparedKey key : file.skipped())
                 lines.add("  skipped " + (key.key().equals("*") ? "the file" : formatName(key)) + ": "
                         + explainSkip(target, key));
-            ApiValues.orEmpty(file.warnings()).forEach(warning -> lines.add("  warning: " + SafeText.of(warning)));
+            ApiValues.orEmpty(file.codedWarnings())
+                    .forEach(warning -> lines.add("  warning: " + SafeText.of(warning.message())));
         }
         return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
     }

@@ -11,6 +11,7 @@ import dev.attune.api.apply.DryRunRequest;
 import dev.attune.api.apply.FileDrift;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.transfer.ImportCheckRequest;
+import dev.attune.api.warnings.CodedWarning;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.SystemKeys;
@@ -130,11 +131,11 @@ class TunedDeploymentTest {
                 .contains("has tuned", "to 150");
     }
 
-    private List<String> listWarnings(String text) {
+    private List<CodedWarning> listWarnings(String text) {
         DryRunRequest request = new DryRunRequest(null, false, List.of(desire(text)));
         return ApiValues.orEmpty(createApplyService()
                 .vote(TuningFixture.ANA, new SourceRef("prod", "git"), request)
-                .gaps());
+                .codedWarnings());
     }
 
     private void tuneTo(String value) {

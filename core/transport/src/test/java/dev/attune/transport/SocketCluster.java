@@ -23,25 +23,17 @@ public abstract class SocketCluster implements LogCluster {
     private static final Duration PATIENCE = Duration.ofMillis(500);
 
     private final Path root;
-    private final Kind kind;
+    private final boolean loneSurvivorHelps;
     private final LoopbackPeers peers;
     private final Map<MemberId, Running> running = new ConcurrentHashMap<>();
     private final Map<MemberId, String> refusals = new ConcurrentHashMap<>();
 
     /** @param group the same for all members of this cluster, and for no other in this process */
-    protected SocketCluster(Path root, String group, Kind kind) {
+    protected SocketCluster(Path root, String group, boolean loneSurvivorHelps) {
         this.root = root;
-        this.kind = kind;
+        this.loneSurvivorHelps = loneSurvivorHelps;
         peers = new LoopbackPeers(group);
     }
-
-    /**
-     * What a member with an empty disk must know of an engine.
-     *
-     * @param service see {@link PeerQuestions}
-     * @param loneSurvivorHelps see {@link FirstStart.Settings}
-     */
-    public record Kind(int service, boolean loneSurvivorHelps) {}
 
     private record Running(ReplicatedLog log, JournalMachine machine, CuttableTransport transport) {}
 
@@ -54,12 +46,12 @@ public abstract class SocketCluster implements LogCluster {
     @Override
     public void start(MemberId id, Membership initial) throws Exception {
         FirstStart.Settings settings =
-                new FirstStart.Settings(id, initial, files(id), false, PATIENCE, kind.loneSurvivorHelps());
+                new FirstStart.Settings(id, initial, files(id), false, PATIENCE, loneSurvivorHelps);
         run(
                 id,
                 (machine, transport) -> FirstStart.start(
                         settings,
-                        new PeerQuestions(transport, kind.service()),
+                        new PeerQuestions(transport),
                         begun -> start(id, initial, begun, machine, transport),
                         (reason, cause) -> refusals.put(id, reason)));
     }

@@ -338,7 +338,10 @@ public final class HttpListener implements AutoCloseable {
 
     private CompletableFuture<Principal> authenticate(HttpServerRequest raw) {
         Credential credential = table.facadeOf(raw.path()).credential();
-        var caller = authenticate(raw.remoteAddress(), () -> credential.caller(raw, authorizer));
+        var caller = authenticate(raw.remoteAddress(), () -> {
+            table.admit(String.valueOf(raw.path()));
+            return credential.caller(raw, authorizer);
+        });
         ConnectionMeter.holdUntil(raw, caller);
         return caller;
     }

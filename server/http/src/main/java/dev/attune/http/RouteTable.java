@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ public final class RouteTable {
     private @Nullable Supplier<AttuneException> refusal;
     private CorsPolicy cors = CorsPolicy.NONE;
     private boolean cleansPaths;
+    private Consumer<String> admission = path -> {};
     private Runnable missingUpgrade = () -> {};
 
     /** Adds a route; two with the same operation id, or the same method and path, are a bug. */
@@ -74,6 +76,16 @@ public final class RouteTable {
         facades.sort(
                 Comparator.comparing((Facade each) -> each.prefix().length()).reversed());
         return this;
+    }
+
+    /** Sets a check that gets the path of each request before its authentication, and throws to refuse it. It runs on an event loop. */
+    public RouteTable admitBy(Consumer<String> check) {
+        admission = check;
+        return this;
+    }
+
+    void admit(String path) {
+        admission.accept(path);
     }
 
     /** Lets web pages of these origins call every route and protocol of this table. */

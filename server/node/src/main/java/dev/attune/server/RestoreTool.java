@@ -83,7 +83,7 @@ public final class RestoreTool implements ToolProvider {
 
         private void printResult(Restore.Restored restored) {
             out.println(restored.describe() + " into " + dataDirectory);
-            restored.warning().ifPresent(out::println);
+
             out.println("The directory uses the consensus engine " + consensus + ", as set by --consensus.");
             if (!peers.isEmpty()) out.println("Do the same for every other member, with the same file and --peers.");
             out.println("Next: attune server --data-dir " + dataDirectory + " --id " + id

@@ -203,7 +203,7 @@ public final class ServerMain implements Callable<Integer> {
     }
 
     private static void printRestored(Restore.Restored restored, PrintWriter out) {
-        restored.warning().ifPresent(out::println);
+
         out.println(restored.describe());
         out.flush();
     }

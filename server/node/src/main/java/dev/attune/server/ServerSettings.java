@@ -1,6 +1,5 @@
 package dev.attune.server;
 
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.Membership;
 import dev.attune.consensus.paxos.quorum.QuorumSystem;
@@ -177,12 +176,6 @@ final class ServerSettings {
             defaultValue = "1000",
             description = "Elect a new leader after this long without a heartbeat. Default: 1000")
     private int electionTimeoutMillis = 1000;
-
-    @Option(
-            names = "--compatibility-level",
-            paramLabel = "N",
-            description = "Give a new cluster the defaults of an earlier version. Default: the newest level")
-    private int compatibilityLevel = CompatibilityLevel.NEWEST.number();
 
     @Mixin
     private RegionSettings region = new RegionSettings();
@@ -393,8 +386,7 @@ final class ServerSettings {
                         region.placement(join != null
                                 && replace == null
                                 && !voter
-                                && witnesses(self, fresh).isEmpty())),
-                firstLevel());
+                                && witnesses(self, fresh).isEmpty())));
         founds = fresh && join == null && restore == null;
         // Until its first successful start, a node joins again: an earlier response may have been lost, or a port may
         // have been in use.
@@ -407,13 +399,6 @@ final class ServerSettings {
                 options.findWildcardAlias().map(Member::peerAddress).orElse(peerListen),
                 apiAddress != null ? apiAddress : listen);
         return options.joining(JoinCall.join(cluster, member, options.isWitness()));
-    }
-
-    private CompatibilityLevel firstLevel() {
-        int newest = CompatibilityLevel.NEWEST.number();
-        if (compatibilityLevel < 0 || compatibilityLevel > newest)
-            throw refused("--compatibility-level: " + compatibilityLevel + " (expected: 0.." + newest + ")");
-        return new CompatibilityLevel(compatibilityLevel);
     }
 
     boolean balancesClients() {

@@ -9,9 +9,6 @@ public interface DiskIdRpc {
     /** Sets the request handler, once. The handler is called on a thread that must not block. */
     void serve(BiFunction<MemberId, byte[], CompletableFuture<byte[]>> answers);
 
-    /**
-     * Completes with the response, which is empty if the member runs an older version that does not support the
-     * request. Fails if the member is unreachable or has not started yet.
-     */
+    /** Completes with the response. Fails if the member is unreachable or has not started yet. */
     CompletableFuture<byte[]> ask(MemberId member, byte[] question);
 }

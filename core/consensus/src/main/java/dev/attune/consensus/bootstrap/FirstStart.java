@@ -221,13 +221,12 @@ public final class FirstStart {
 
     private void onResponse(MemberId other, byte @Nullable [] answer) {
         pendingPeers.remove(other);
-        if (answer == null) return;
+        if (answer == null || answer.length != ANSWER_BYTES) return;
         try {
-            // A member that does not support the request was voting before disk ids were recorded.
-            boolean older = answer.length != ANSWER_BYTES;
+
             ByteBuffer words = ByteBuffer.wrap(answer);
-            DiskIdResponse said = older ? DiskIdResponse.OTHER_DISK : DiskIdResponse.of(words.get());
-            recordDisk(other, older ? PeerDiskRegistry.UNKNOWN : words.getLong());
+            DiskIdResponse said = DiskIdResponse.of(words.get());
+            recordDisk(other, words.getLong());
             if (decided) return;
             vote.answered(other, said);
             if (said == DiskIdResponse.OTHER_DISK_OF_TWO && !settings.loneSurvivorHelps()) refuse(other);

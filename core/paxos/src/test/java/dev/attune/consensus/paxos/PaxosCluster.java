@@ -17,7 +17,7 @@ final class PaxosCluster extends SocketCluster {
     private final Duration electionTimeout;
 
     PaxosCluster(Path root, Duration electionTimeout) {
-        super(root, "test", new Kind(PaxosLog.SERVICE, true));
+        super(root, "test", /* loneSurvivorHelps= */ true);
         this.electionTimeout = electionTimeout;
     }
 

@@ -32,8 +32,6 @@ import org.slf4j.LoggerFactory;
  * its promotion if the leader that started it fails midway (G11).
  */
 public final class RaftMember implements ReplicatedLog {
-    /** The transport service for rejoin calls, which members serve once they are running or recovering. */
-    public static final int SERVICE = RejoinCalls.SERVICE;
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftMember.class);
 

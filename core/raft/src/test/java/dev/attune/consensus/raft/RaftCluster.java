@@ -32,7 +32,7 @@ final class RaftCluster extends SocketCluster {
     }
 
     private RaftCluster(Path root, Duration electionTimeout, String group) {
-        super(root, group, new Kind(RaftMember.SERVICE, false));
+        super(root, group, /* loneSurvivorHelps= */ false);
         this.group = group;
         this.electionTimeout = electionTimeout;
     }

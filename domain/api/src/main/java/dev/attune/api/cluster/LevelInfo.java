@@ -1,8 +1,4 @@
 package dev.attune.api.cluster;
 
-/**
- * The compatibility level of the cluster.
- *
- * @param newest the highest level that the responding node supports
- */
+/** The compatibility level, which is always 6. The last release's CLI reads this. */
 public record LevelInfo(int level, int newest) {}

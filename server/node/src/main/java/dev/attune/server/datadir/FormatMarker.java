@@ -9,13 +9,11 @@ import org.slf4j.LoggerFactory;
 /** Copies the data format from the replicated state to the data directory, where a version checks it before it starts. Thread-safe. */
 public final class FormatMarker {
     private static final Logger LOG = LoggerFactory.getLogger(FormatMarker.class);
-    // The versions of earlier formats check none.
-    private static final int LAST_UNMARKED = 2;
 
     private final DataDirectory data;
     private final IntSupplier storedFormat;
     private final Consumer<Throwable> onFatal;
-    private int marked = LAST_UNMARKED;
+    private int marked;
 
     /** @param onFatal is called if the state belongs to a later version, as after joining a cluster of that version */
     public FormatMarker(DataDirectory data, IntSupplier storedFormat, Consumer<Throwable> onFatal) {

@@ -3,7 +3,7 @@ package dev.attune.server.datadir;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.text.OptionFile;
 import dev.attune.server.options.Engine;
-import dev.attune.services.keyspace.ClusterFeature;
+import dev.attune.services.cluster.DataFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param engine the engine that wrote the log; no other can read it
  * @param witness whether the member votes without storing data
  * @param begun whether the member has participated in a cluster, so that its log must exist
- * @param format the feature level that a version needs to open the directory; 0 if every version may try
+ * @param format the {@link DataFormat} that a version needs to open the directory; 0 if every version may try
  */
 public record NodeIdentity(
         MemberId member, String networkId, Engine engine, boolean witness, boolean begun, int format) {
@@ -59,9 +59,9 @@ public record NodeIdentity(
 
     /** Fails for data of a later version. */
     public static void requireSupported(String data, int format) throws IOException {
-        if (format > ClusterFeature.SUPPORTED_LEVEL)
+        if (format > DataFormat.CURRENT)
             throw new IOException(data + " is in data format " + format + ", and this version reads formats up to "
-                    + ClusterFeature.SUPPORTED_LEVEL
+                    + DataFormat.CURRENT
                     + ". Start the later version again, or restore a backup from before the upgrade.");
     }
 

@@ -1,6 +1,5 @@
 package dev.attune.server.keyspace;
 
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.ReplicatedLog;
@@ -13,7 +12,6 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
-import dev.attune.model.kv.OperationResult;
 import dev.attune.server.membership.PeerCalls;
 import dev.attune.server.state.FullDiskRule;
 import dev.attune.server.state.FullHeapRule;
@@ -22,10 +20,7 @@ import dev.attune.server.state.Quarantine;
 import dev.attune.server.state.ReplicaMonitor;
 import dev.attune.server.state.StateHost;
 import dev.attune.server.state.WatchLoop;
-import dev.attune.services.cluster.FormatRecorder;
-import dev.attune.services.cluster.StoredLevel;
 import dev.attune.services.concurrent.Futures;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -84,7 +79,6 @@ public final class ReplicatedKeyspace implements Keyspace {
     private final Histogram writeTimes = new Histogram();
     private final WriteAdmission admission;
     private final ReadAdmission reads;
-    private volatile @Nullable KnownLevel knownLevel;
 
     /** The rules that may refuse a write before it is proposed. */
     public record WriteRules(Quarantine quarantine, FullDiskRule room, FullHeapRule heap, ReplicaMonitor replica) {}
@@ -225,35 +219,8 @@ public final class ReplicatedKeyspace implements Keyspace {
     }
 
     @Override
-    public CompatibilityLevel compatibilityLevel() {
-        KnownLevel known = knownLevel;
-        if (known == null || known.revision != host.revision()) {
-            known = host.inspect(KnownLevel::read);
-            knownLevel = known;
-        }
-        return known.level;
-    }
-
-    /** The compatibility level at one revision. Every write asks for it several times. */
-    private record KnownLevel(long revision, CompatibilityLevel level) {
-        static KnownLevel read(Store store) {
-            return new KnownLevel(store.revision(), StoredLevel.read(range -> ((OperationResult.Range)
-                            KeyspaceClient.present(store.read(Operation.Range.of(range))))
-                    .keyValues()));
-        }
-    }
-
-    @Override
-    public CompletableFuture<Void> checkFeature(ClusterFeature feature) {
-        return new FeatureGate(new KeyspaceClient(this), log::status).require(feature);
-    }
-
-    @Override
-    public CompletableFuture<Void> requireFeature(ClusterFeature feature) {
-        CompletableFuture<Void> checked = checkFeature(feature);
-        return FormatRecorder.covers(feature)
-                ? checked.thenCompose(done -> new FormatRecorder(this).record(feature.level()))
-                : checked;
+    public void requireCurrentFormat(String subject) {
+        new FormatGate(new KeyspaceClient(this), log::status).require(subject);
     }
 
     @Override

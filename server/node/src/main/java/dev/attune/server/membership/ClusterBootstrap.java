@@ -1,7 +1,6 @@
 package dev.attune.server.membership;
 
 import dev.attune.access.Role;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
@@ -14,10 +13,10 @@ import dev.attune.services.auth.TokenRecord;
 import dev.attune.services.auth.TokenService;
 import dev.attune.services.cluster.Member;
 import dev.attune.services.cluster.RestoreService;
-import dev.attune.services.cluster.StoredLevel;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.upgrade.StoredLevel;
 import dev.attune.store.Command;
 import dev.attune.store.CommandResult;
 import java.io.IOException;
@@ -64,22 +63,22 @@ public final class ClusterBootstrap {
     }
 
     /** Initialises the cluster unless that was done; completes with whether this call created the first token. */
-    public CompletableFuture<Boolean> initialise(CompatibilityLevel level) {
+    public CompletableFuture<Boolean> initialise() {
         return read(KeyRange.key(CLUSTER_ID)).thenCompose(found -> {
             if (!found.keyValues().isEmpty()) return CompletableFuture.completedFuture(false);
             return read(KeyRange.key(RestoreService.PREDECESSORS))
                     .thenCompose(restored -> restored.keyValues().isEmpty()
-                            ? initialiseEmptyCluster(level)
+                            ? initialiseEmptyCluster()
                             : assignClusterId(List.of()).thenApply(won -> false));
         });
     }
 
-    private CompletableFuture<Boolean> initialiseEmptyCluster(CompatibilityLevel level) {
+    private CompletableFuture<Boolean> initialiseEmptyCluster() {
         TokenRecord record = givenToken.map(this::permanentToken).orElseGet(this::temporaryToken);
         return assignClusterId(List.of(
                         Operation.Put.of(record.key(), record.value()),
                         audit(record, "bootstrap"),
-                        StoredLevel.put(level)))
+                        StoredLevel.put(StoredLevel.MIGRATED)))
                 .thenApply(won -> {
                     if (!won && givenToken.isEmpty()) removeToken();
                     return won;
@@ -144,15 +143,6 @@ public final class ClusterBootstrap {
         long now = clock.millis();
         return TokenService.record(
                 token, TokenRecord.BOOTSTRAP, Role.ADMIN, now, now + FIRST_TOKEN_LIFETIME.toMillis());
-    }
-
-    /** Stores the level of an upgraded cluster. Call it on a node that has caught up, before it rewrites its member record. */
-    public CompletableFuture<?> storeLevel() {
-        return read(KeyRange.key(StoredLevel.KEY))
-                .thenCompose(found -> found.keyValues().isEmpty()
-                        ? keyspace.write(
-                                new Command.Mutate(null, StoredLevel.putIfAbsent(keyspace.compatibilityLevel())))
-                        : CompletableFuture.completedFuture(null));
     }
 
     /** Stores this node's addresses unless they are current, and completes when they are committed. */

@@ -6,7 +6,7 @@ import dev.attune.services.cluster.MemberHealth;
 import java.util.List;
 import java.util.Optional;
 
-/** Encodes a member's health for other members. Add new fields only at the end, which earlier versions ignore. */
+/** Encodes a member's health for other members. Add new fields only at the end. It reads that of every release, so that outdated members can be named. */
 final class HealthCodec {
     private HealthCodec() {}
 
@@ -34,6 +34,7 @@ final class HealthCodec {
                 .text(String.join(",", upkeep.missingKeys()))
                 .text(upkeep.keyFileProblem())
                 .bool(upkeep.diskFull())
+                .varint(health.format())
                 .toArray();
     }
 
@@ -47,7 +48,8 @@ final class HealthCodec {
                 in.varint(),
                 in.text(),
                 (int) in.varint(),
-                upkeep(in));
+                upkeep(in),
+                in.remaining() == 0 ? 0 : in.varint(Integer.MAX_VALUE));
     }
 
     private static MemberHealth.Upkeep upkeep(Decoder in) {

@@ -51,9 +51,9 @@ import dev.attune.services.autopilot.AutopilotProvider;
 import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.changes.ChangeService;
-import dev.attune.services.cluster.FormatRecorder;
 import dev.attune.services.cluster.Member;
 import dev.attune.services.cluster.MemberHealth;
+import dev.attune.services.concurrent.Futures;
 import dev.attune.services.delivery.CheckedDelivery;
 import dev.attune.services.facade.ClusterView;
 import dev.attune.services.facade.Services;
@@ -64,8 +64,6 @@ import dev.attune.services.instances.StartFailureService;
 import dev.attune.services.keys.KeyService;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.services.level.LevelRoutes;
-import dev.attune.services.level.LevelService;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyTexts;
 import dev.attune.services.publish.FileServices;
@@ -74,7 +72,11 @@ import dev.attune.services.rollouts.Voters;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.services.subscribe.SubscriptionService;
+import dev.attune.services.upgrade.FirstLevelReport;
 import dev.attune.services.upgrade.MigrationRunner;
+import dev.attune.services.upgrade.MigrationStep;
+import dev.attune.services.upgrade.UpgradeRoutes;
+import dev.attune.services.upgrade.UpgradeService;
 import dev.attune.signals.series.Steps;
 import dev.attune.storage.disk.DiskRoom;
 import dev.attune.storage.log.LogOptions;
@@ -88,6 +90,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -122,6 +125,7 @@ public final class AttuneNode implements AutoCloseable {
     private final AutopilotProvider autopilotProvider = AutopilotProvider.load();
     private final DataDirectory data;
     private final FormatMarker formatMarker;
+    private final NodeUpgrade upgrade;
     private final SecretKeyFile secretKeys;
     private final SecretKeyTransfer keyTransfer;
     private final RequestMetrics requests = new RequestMetrics();
@@ -179,6 +183,7 @@ public final class AttuneNode implements AutoCloseable {
             throw e;
         }
         formatMarker = new FormatMarker(data, core::readFormat, onFatal);
+        upgrade = new NodeUpgrade(core, onFatal);
         boolean confidential = options.peerTls().isPresent()
                 || transport.listening().getAddress().isLoopbackAddress();
         keyTransfer = new SecretKeyTransfer(core, transport, secretKeys, confidential);
@@ -195,12 +200,12 @@ public final class AttuneNode implements AutoCloseable {
         restoredClients = new RestoredClusterClients(core.host()::read, System::nanoTime);
         LiveStreams streams = access.createStreams();
         startClientGate(streams);
-        RouteTable table = new RouteTable();
+        RouteTable table = new RouteTable().admitBy(upgrade::admit);
         Mounted mounted = mount(table, streams, secrets);
         new FacadeRoutes(wanted).mount(table);
         autopilot = mounted.autopilot();
         migration = mounted.migration();
-        facades = new FacadeListeners(mounted.services(), requests, core.threads());
+        facades = new FacadeListeners(mounted.services(), requests, core.threads(), upgrade::admit);
         listener = new HttpListener(vertx, table, access.tokens(), streams, requests);
         bootstrap = new ClusterBootstrap(core.keyspace(), data.tokenFile(), options.administratorToken(), clock);
         try {
@@ -219,17 +224,12 @@ public final class AttuneNode implements AutoCloseable {
     }
 
     private void startClientGate(LiveStreams streams) {
-        ClientGate gate = new ClientGate(
-                core.cluster(),
-                core::findRemoval,
-                () -> readLevel().enables(CompatibilityLevel.Behavior.MISSING_KEY_REFUSES_CLIENTS)
-                        ? secretKeys.missingKeys()
-                        : List.of(),
-                streams::closeAll);
+        ClientGate gate = new ClientGate(core.cluster(), core::findRemoval, secretKeys::missingKeys, streams::closeAll);
         core.setClientRefusal(() -> gate.refusal()
                 .or(() -> awaitsKeys || (!core.hasCaughtUp() && core.stalls().awaitsCatchUp())
                         ? Optional.of(MemberHealth.Upkeep.CATCHING_UP)
-                        : Optional.empty()));
+                        : Optional.empty())
+                .or(upgrade::findWait));
         core.threads().timer().scheduleWithFixedDelay(gate::runRound, 0, 1, TimeUnit.SECONDS);
         core.threads()
                 .watchdog()
@@ -348,10 +348,11 @@ public final class AttuneNode implements AutoCloseable {
                 secrets,
                 clock);
         FileServices files = services.mountFiles(table);
-        new LevelRoutes(new LevelService(new KeyspaceClient(core.keyspace()), files.reader(), access.tokens(), audit))
-                .mount(table);
+        new UpgradeRoutes(new UpgradeService(new KeyspaceClient(core.keyspace()), audit)).mount(table);
         Instances instances = directory.local();
-        LeaderTasks leader = new LeaderTasks(core.threads(), () -> core.status().isLeader());
+        LeaderTasks leader = new LeaderTasks(
+                core.threads(),
+                () -> core.status().isLeader() && upgrade.findWait().isEmpty());
         HistoryCompactor history = new HistoryCompactor(core.keyspace(), core::compactedRevision, audit, clock);
         new HistoryRoutes(history).mount(table);
         leader.every(60, "history-compaction", history::trim);
@@ -448,10 +449,9 @@ public final class AttuneNode implements AutoCloseable {
                 subscriptions,
                 instances,
                 host);
-        return new Mounted(
-                shared,
-                autopilot,
-                new MigrationRunner(new KeyspaceClient(core.keyspace()), audit, tuning.listMigrationSteps()));
+        List<MigrationStep> steps = new ArrayList<>(tuning.listMigrationSteps());
+        steps.add(new FirstLevelReport(files.reader(), access.tokens()));
+        return new Mounted(shared, autopilot, new MigrationRunner(new KeyspaceClient(core.keyspace()), audit, steps));
     }
 
     private Autopilot createAutopilot(AutopilotProvider.Sources sources) {
@@ -491,27 +491,24 @@ public final class AttuneNode implements AutoCloseable {
                 core.clusterId(), options.id().value(), VERSION, core.revision(), SESSION_CALLS_MAX);
     }
 
-    /** Retries until it succeeds: the leader initializes the cluster, and then each node stores its addresses. */
+    /** Retries until it succeeds: the leader initializes the cluster, and then each node stores its addresses and migrates old data. */
     private void prepare() {
         if (closed) return;
         CompletableFuture<Boolean> initialised;
         try {
-            initialised = core.status().isLeader()
-                    ? bootstrap.initialise(options.firstLevel())
-                    : CompletableFuture.completedFuture(false);
+            initialised = core.status().isLeader() ? bootstrap.initialise() : CompletableFuture.completedFuture(false);
             initialised
-                    .thenCompose(first -> core.clusterId().isEmpty()
-                                    || core.status().role() == LogStatus.Role.REPAIRING
-                            ? CompletableFuture.failedFuture(new IllegalStateException("not ready yet"))
-                            : core.catchUp()
-                                    .thenCompose(current -> receiveKeys())
-                                    .thenCompose(received -> bootstrap.storeLevel())
-                                    .thenCompose(stored -> new FormatRecorder(core.keyspace()).recordEarlierVersion())
-                                    .thenCompose(stored -> bootstrap.announce(options.self(peerPort(), apiPort)))
-                                    .thenRunAsync(migration::run, core.threads().background())
-                                    .thenCompose(done -> bootstrap.ensureAdministrator(
-                                            core.threads().background()))
-                                    .thenApply(done -> first))
+                    .thenCompose(
+                            first -> core.clusterId().isEmpty() || core.status().role() == LogStatus.Role.REPAIRING
+                                    ? CompletableFuture.failedFuture(new IllegalStateException("not ready yet"))
+                                    : core.catchUp()
+                                            .thenCompose(current -> receiveKeys())
+                                            .thenRunAsync(
+                                                    () -> upgrade.run(migration, this::announce),
+                                                    core.threads().background())
+                                            .thenCompose(done -> bootstrap.ensureAdministrator(
+                                                    core.threads().background()))
+                                            .thenApply(done -> first))
                     .whenComplete((first, failure) -> {
                         if (failure == null) ready.complete(first);
                         else again();
@@ -520,6 +517,10 @@ public final class AttuneNode implements AutoCloseable {
             // Any failure is retried, and the node is not ready meanwhile.
             again();
         }
+    }
+
+    private void announce() {
+        Futures.await(bootstrap.announce(options.self(peerPort(), apiPort)));
     }
 
     private CompletableFuture<Void> receiveKeys() {

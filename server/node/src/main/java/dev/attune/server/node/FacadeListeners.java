@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** The listeners for clients of other config servers. */
 final class FacadeListeners {
@@ -27,10 +28,12 @@ final class FacadeListeners {
     private final Services services;
     private final RequestMetrics requests;
     private final NodeThreads threads;
+    private final Consumer<String> admission;
     private final List<Integer> ports = new CopyOnWriteArrayList<>();
     private final List<HttpListener> listeners = new CopyOnWriteArrayList<>();
 
-    FacadeListeners(Services services, RequestMetrics requests, NodeThreads threads) {
+    FacadeListeners(Services services, RequestMetrics requests, NodeThreads threads, Consumer<String> admission) {
+        this.admission = admission;
         this.requests = requests;
         this.threads = threads;
         this.services = services;
@@ -53,6 +56,7 @@ final class FacadeListeners {
         } catch (IllegalArgumentException e) {
             throw new IOException("--facade " + facade.protocol().name() + ": " + e.getMessage(), e);
         }
+        tables.values().forEach(each -> each.admitBy(admission));
         String name = facade.protocol().name();
         int first = open(
                 name,

@@ -48,7 +48,7 @@ final class LogStart {
                 RaftOptions raft = raft(options, data.log());
                 yield FirstStart.start(
                         settings(options, data, raft.initial(), false),
-                        new PeerQuestions(transport, RaftMember.SERVICE),
+                        new PeerQuestions(transport),
                         begun -> RaftMember.start(
                                 begun ? raft.withBegun() : raft, disk, machine, transport, others, onFatal::accept),
                         onFatal);
@@ -90,7 +90,7 @@ final class LogStart {
             throws IOException {
         return FirstStart.start(
                 settings(options, data, paxos.initial().membership(), true),
-                new PeerQuestions(transport, PaxosLog.SERVICE),
+                new PeerQuestions(transport),
                 engine,
                 onFatal);
     }

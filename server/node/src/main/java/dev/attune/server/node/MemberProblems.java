@@ -2,11 +2,9 @@ package dev.attune.server.node;
 
 import dev.attune.api.ApiValues;
 import dev.attune.api.access.TokenInfo;
-import dev.attune.api.cluster.LevelInfo;
 import dev.attune.api.health.Diagnosis;
 import dev.attune.api.health.Finding;
 import dev.attune.config.record.Records;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -86,10 +84,8 @@ final class MemberProblems implements ProblemSource {
         for (Finding each : Diagnosis.of(
                 ClusterJson.toMembers(status, health).members(), readTokens(), Instant.ofEpochMilli(nowMillis)))
             found.add(new OpenProblem(
-                    Diagnosis.isAboutTokens(each) ? ProblemScope.ADMINISTRATORS : ProblemScope.CLUSTER, each, true));
-        Diagnosis.checkLevel(new LevelInfo(
-                        core.keyspace().compatibilityLevel().number(), CompatibilityLevel.NEWEST.number()))
-                .ifPresent(each -> found.add(new OpenProblem(ProblemScope.CLUSTER, each)));
+                    Diagnosis.isAboutTokens(each) ? ProblemScope.ADMINISTRATORS : ProblemScope.CLUSTER, each));
+
         found.addAll(local.find(nowMillis));
         // An unresponsive member is a problem already.
         calls.keySet().retainAll(health.keySet());
@@ -135,7 +131,7 @@ final class MemberProblems implements ProblemSource {
                         ProblemSources.NOT_CHECKED,
                         member.value(),
                         "The clients and background tasks of " + member + " were not checked.",
-                        "It is starting, is busy or runs an earlier version. Check again later."));
+                        "It is starting or busy. Check again later."));
     }
 
     /** Leaves out the grants, which can be large. */

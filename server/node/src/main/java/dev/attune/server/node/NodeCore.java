@@ -8,6 +8,7 @@ import dev.attune.consensus.StateMachine;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.metrics.Histogram;
 import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
 import dev.attune.server.keyspace.NodeLeases;
@@ -36,9 +37,9 @@ import dev.attune.server.state.ReplicaMonitor;
 import dev.attune.server.state.StateHost;
 import dev.attune.server.state.WatchLoop;
 import dev.attune.services.cluster.ClusterOperations;
+import dev.attune.services.cluster.DataFormat;
 import dev.attune.services.cluster.Member;
 import dev.attune.services.cluster.MemberHealth;
-import dev.attune.services.cluster.StoredLevel;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.LeaseTracker;
@@ -58,6 +59,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -265,7 +267,12 @@ public final class NodeCore implements AutoCloseable {
 
     /** Returns the data format in this member's state. */
     int readFormat() {
-        return host.inspect(store -> StoredLevel.readFormat(range ->
+        return inspect(DataFormat::read);
+    }
+
+    /** Runs a query on this member's state, whether or not it has caught up. */
+    <T> T inspect(Function<Function<KeyRange, List<KeyValue>>, T> query) {
+        return host.inspect(store -> query.apply(range ->
                 ((OperationResult.Range) KeyspaceClient.present(store.read(Operation.Range.of(range)))).keyValues()));
     }
 
@@ -522,7 +529,8 @@ public final class NodeCore implements AutoCloseable {
                     disk.getTotalSpace(),
                     AttuneNode.VERSION,
                     instances.getAsInt(),
-                    upkeep());
+                    upkeep(),
+                    DataFormat.CURRENT);
         }
     }
 }

@@ -20,6 +20,7 @@ import dev.attune.services.problems.ProblemService;
 import dev.attune.services.problems.ProblemSources;
 import dev.attune.services.rollouts.RolloutParts;
 import dev.attune.services.subscribe.SubscriptionService;
+import dev.attune.services.upgrade.UpgradeService;
 import dev.attune.transport.PeerTransport;
 import dev.attune.workflows.apply.FailingSources;
 import java.time.Clock;
@@ -58,6 +59,8 @@ final class ProblemWiring {
         shared.add("channels", new FailingChannels(store));
         shared.add("bake times", new OpenHarm(store));
         shared.add("schedules", new HeldSchedules(store));
+        shared.add("upgrade", UpgradeService.createProblemSource(store));
+        shared.add("releases", OutdatedMembers.of(core));
         MemberProblems members = new MemberProblems(core, transport, local, clock);
         monitor = new ProblemMonitor(
                 store,

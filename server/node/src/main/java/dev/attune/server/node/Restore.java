@@ -1,8 +1,6 @@
 package dev.attune.server.node;
 
 import dev.attune.access.Role;
-import dev.attune.config.change.ScheduledRelease;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.consensus.StateMachine;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -19,11 +17,12 @@ import dev.attune.server.membership.ClusterBootstrap;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.services.auth.TokenRecord;
 import dev.attune.services.auth.TokenService;
+import dev.attune.services.cluster.DataFormat;
 import dev.attune.services.cluster.Member;
 import dev.attune.services.cluster.RestoreHold;
 import dev.attune.services.cluster.RestoreService;
-import dev.attune.services.cluster.StoredLevel;
 import dev.attune.services.rollouts.OpenVotes;
+import dev.attune.services.upgrade.StoredLevel;
 import dev.attune.storage.revisions.MvRevisionStore;
 import dev.attune.storage.revisions.RevisionOptions;
 import dev.attune.storage.snapshot.CheckedSnapshotReader;
@@ -64,16 +63,8 @@ public final class Restore {
      * @param from the id of the backup's cluster
      * @param clusterId the id of the new cluster; empty if its first leader will choose it
      * @param revision the newest revision, including the writes for the new identity and the aborts of open votes
-     * @param unheldSchedules the number of scheduled changes that will be released even if they are overdue
      */
-    public record Restored(String from, String clusterId, long revision, int unheldSchedules) {
-        public Optional<String> warning() {
-            return unheldSchedules == 0
-                    ? Optional.empty()
-                    : Optional.of(
-                            "warning: scheduled changes in the backup: " + unheldSchedules
-                                    + ". Below compatibility level 6, overdue ones are released at once, unless you restore with --restore-hold.");
-        }
+    public record Restored(String from, String clusterId, long revision) {
 
         /** Returns the line that reports the restore. */
         public String describe() {
@@ -145,26 +136,20 @@ public final class Restore {
         String networkId = networkId(options, header);
         String clusterId = options.peers().size() > 1 ? "" : UUID.randomUUID().toString();
         Path directory = options.dataDirectory();
-        int unheld;
+
         long revision;
         try (Store store =
                         Store.open(MvRevisionStore.open(DataDirectory.state(directory), RevisionOptions.defaults()));
                 CheckedSnapshotReader content = SnapshotFiles.readOnly(backup)) {
             store.restore(content);
-            NodeIdentity.requireSupported(backup.toString(), StoredLevel.readFormat(range -> read(store, range)));
+            NodeIdentity.requireSupported(backup.toString(), DataFormat.read(range -> read(store, range)));
             long index = store.appliedIndex() + 1;
-            boolean waits = hold
-                    || StoredLevel.read(range -> read(store, range))
-                            .enables(CompatibilityLevel.Behavior.RESTORES_HOLD_RELEASES);
-            unheld = waits ? 0 : read(store, ScheduledRelease.all()).size();
-            // Without a hold, the writes equal those of earlier versions, which may restore the other members.
-            Operation holding =
-                    waits ? new RestoreHold(store.revision(), hold, 0).store() : Operation.Delete.of(RestoreHold.KEY);
+            Operation holding = new RestoreHold(store.revision(), hold, 0).store();
             CommandResult done =
                     store.apply(index, new Command.Mutate(null, newIdentity(store, options, clusterId, holding)));
             if (done.error() != null) throw new IOException("the new identity was refused: " + done.message());
             store.commit();
-            for (Operation each : OpenVotes.listAborts(range -> read(store, range), waits)) {
+            for (Operation each : OpenVotes.listAborts(range -> read(store, range))) {
                 CommandResult aborted = store.apply(++index, new Command.Mutate(null, each));
                 if (aborted.error() != null)
                     throw new IOException("a rollout could not be aborted: " + aborted.message());
@@ -176,7 +161,7 @@ public final class Restore {
             revision = store.revision();
         }
         new NodeIdentity(options.id(), networkId, options.consensus().engine(), false, true).write(directory);
-        return new Restored(header.clusterId(), clusterId, revision, unheld);
+        return new Restored(header.clusterId(), clusterId, revision);
     }
 
     /** A witness has no data to restore, and needs only the identity of its cluster. */
@@ -184,7 +169,7 @@ public final class Restore {
         String networkId = networkId(options, header);
         new NodeIdentity(options.id(), networkId, options.consensus().engine(), true, false)
                 .write(options.dataDirectory());
-        return new Restored(header.clusterId(), "", 0, 0);
+        return new Restored(header.clusterId(), "", 0);
     }
 
     /** Returns a network id that differs from the old cluster's, even with the same addresses. */
@@ -207,6 +192,7 @@ public final class Restore {
                 clusterId.isEmpty()
                         ? Operation.Delete.of(ClusterBootstrap.CLUSTER_ID)
                         : Operation.Put.of(ClusterBootstrap.CLUSTER_ID, Bytes.utf8(clusterId)));
+        // The level of old data may be known only from its member records.
         changes.add(StoredLevel.put(StoredLevel.read(range -> read(store, range))));
         read(store, KeyRange.prefix(Member.folder())).forEach(each -> changes.add(Operation.Delete.of(each.key())));
         Optional<String> token = options.administratorToken();

@@ -15,6 +15,7 @@ import dev.attune.server.membership.AddressTable;
 import dev.attune.server.membership.PeerCalls;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.server.state.NodeThreads;
+import dev.attune.services.cluster.DataFormat;
 import dev.attune.services.cluster.Member;
 import dev.attune.services.cluster.MemberHealth;
 import dev.attune.store.Command;
@@ -122,7 +123,8 @@ public final class WitnessNode implements AutoCloseable {
                 disk.getTotalSpace(),
                 AttuneNode.VERSION,
                 0,
-                upkeep);
+                upkeep,
+                DataFormat.CURRENT);
     }
 
     /** Returns a message that says why this node serves no clients, and which nodes do. */

@@ -1,6 +1,5 @@
 package dev.attune.server.options;
 
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.consensus.MemberId;
 import dev.attune.http.HttpOptions;
 import dev.attune.services.cluster.Member;
@@ -21,7 +20,6 @@ import java.util.Optional;
  *     joining
  * @param joining the response of the cluster to join; empty unless this node joins one
  * @param administratorToken the first administrator's token; empty to generate one
- * @param firstLevel the compatibility level of a new cluster
  */
 public record NodeOptions(
         MemberId id,
@@ -33,8 +31,7 @@ public record NodeOptions(
         List<Member> peers,
         Optional<Joining> joining,
         Optional<String> administratorToken,
-        ConsensusOptions consensus,
-        CompatibilityLevel firstLevel) {
+        ConsensusOptions consensus) {
     public NodeOptions {
         peers = List.copyOf(peers);
         boolean listed = peers.stream().anyMatch(each -> each.id().equals(id));
@@ -75,8 +72,7 @@ public record NodeOptions(
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                ConsensusOptions.defaults(),
-                CompatibilityLevel.NEWEST);
+                ConsensusOptions.defaults());
     }
 
     public NodeOptions withHttp(HttpOptions listener) {
@@ -90,8 +86,7 @@ public record NodeOptions(
                 peers,
                 joining,
                 administratorToken,
-                consensus,
-                firstLevel);
+                consensus);
     }
 
     /** Returns a copy for a member of a new cluster with these members. */
@@ -106,8 +101,7 @@ public record NodeOptions(
                 members,
                 joining,
                 administratorToken,
-                consensus,
-                firstLevel);
+                consensus);
     }
 
     /** Returns a copy with another engine, majority quorums and no witnesses. */
@@ -122,39 +116,12 @@ public record NodeOptions(
                 peers,
                 joining,
                 administratorToken,
-                new ConsensusOptions(engine, consensus.electionTimeout(), Optional.empty()),
-                firstLevel);
+                new ConsensusOptions(engine, consensus.electionTimeout(), Optional.empty()));
     }
 
     public NodeOptions withConsensus(ConsensusOptions other) {
         return new NodeOptions(
-                id,
-                dataDirectory,
-                http,
-                apiAddress,
-                peerListen,
-                peerTls,
-                peers,
-                joining,
-                administratorToken,
-                other,
-                firstLevel);
-    }
-
-    /** Returns these options with another compatibility level for a new cluster. */
-    public NodeOptions withFirstLevel(CompatibilityLevel level) {
-        return new NodeOptions(
-                id,
-                dataDirectory,
-                http,
-                apiAddress,
-                peerListen,
-                peerTls,
-                peers,
-                joining,
-                administratorToken,
-                consensus,
-                level);
+                id, dataDirectory, http, apiAddress, peerListen, peerTls, peers, joining, administratorToken, other);
     }
 
     public NodeOptions withAdministratorToken(String token) {
@@ -168,8 +135,7 @@ public record NodeOptions(
                 peers,
                 joining,
                 Optional.of(token),
-                consensus,
-                firstLevel);
+                consensus);
     }
 
     /** Returns this node's entry in {@link #peers} if it listens on all addresses, because others cannot connect to {@code 0.0.0.0}. */
@@ -190,8 +156,7 @@ public record NodeOptions(
                 findWildcardAlias().stream().toList(),
                 Optional.of(cluster),
                 administratorToken,
-                consensus,
-                firstLevel);
+                consensus);
     }
 
     /** Returns a copy for a node that has joined before. It never creates a cluster, whatever its log contains. */

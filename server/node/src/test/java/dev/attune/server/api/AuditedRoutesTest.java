@@ -248,7 +248,7 @@ final class AuditedRoutesTest {
                 "{\"message\":\"\",\"release\":true,\"retry\":true,\"files\":" + files + "}");
         as.done("GET", source, "");
         as.done("POST", source, "{\"adopt\":[],\"forget\":[\"a/default/a.txt\"],\"keepChanges\":[]}");
-        as.done("PUT", "/api/v1/cluster/level", "{\"level\": 6}");
+
         for (String path : List.of("/api/v1/envs/empty", "/api/v1/envs/applied/apps/empty")) {
             as.done("PUT", path, "{}");
             as.done("GET", path + "/rules", "");
@@ -405,7 +405,7 @@ final class AuditedRoutesTest {
         as.call("POST", "/api/v1/cluster/members/n7/promote", "");
         as.call("DELETE", "/api/v1/cluster/members/n7", "");
         as.done("POST", "/api/v1/cluster/rebalance", "");
-        as.done("PUT", "/api/v1/cluster/level", "{\"level\": 2}");
+        as.done("POST", "/api/v1/cluster/accept-upgrade", "");
         as.call("POST", "/api/v1/cluster/transfer", "{\"to\":\"n7\"}");
         as.call("POST", "/api/v1/cluster/members", "{\"id\":\"n8\",\"peerAddress\":\"127.0.0.1:1\"}");
     }

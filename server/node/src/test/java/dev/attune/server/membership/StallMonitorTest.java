@@ -7,6 +7,7 @@ import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.Membership;
 import dev.attune.consensus.ReplicatedLog;
+import dev.attune.services.cluster.DataFormat;
 import dev.attune.services.cluster.MemberHealth;
 import dev.attune.storage.disk.DiskRoom;
 import dev.attune.storage.log.SyncTimer;
@@ -62,7 +63,7 @@ class StallMonitorTest {
 
     private byte[] encodeHealthOfOthers() {
         var upkeep = new MemberHealth.Upkeep(0, problemOfOthers, 0, MemberHealth.Backups.NONE);
-        return HealthCodec.encode(new MemberHealth(100, 100, "", 0, 0, "", 0, upkeep));
+        return HealthCodec.encode(new MemberHealth(100, 100, "", 0, 0, "", 0, upkeep, DataFormat.CURRENT));
     }
 
     private static <T> T stub(Class<T> type, Supplier<Object> result) {

@@ -298,9 +298,6 @@ final class ProblemListTest {
         assertThat(read(admin, "sweeping").toString())
                 .contains("\"failsDoctor\":true")
                 .doesNotContain("hunter2");
-        call("PUT", "cluster/level", "{'level': 5}");
-        assertThat(read(admin, "sweeping").toString()).contains("\"failsDoctor\":false");
-        call("PUT", "cluster/level", "{'level': 6}");
 
         advance(Duration.ofMinutes(2));
         await().atMost(Duration.ofMinutes(1)).until(() -> received.stream()

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
-import dev.attune.api.cluster.LevelPreview;
 import dev.attune.config.format.Format;
 import dev.attune.config.release.FileKeys;
 import dev.attune.consensus.MemberId;
@@ -22,15 +21,14 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.audit.AuditTrail;
 import dev.attune.services.auth.LoginService;
 import dev.attune.services.auth.PasswordHasher;
-import dev.attune.services.auth.TokenService;
 import dev.attune.services.auth.UserService;
-import dev.attune.services.files.FileService;
+import dev.attune.services.cluster.DataFormat;
 import dev.attune.services.files.FileView;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.services.level.LevelService;
 import dev.attune.services.publish.FileServices;
+import dev.attune.services.upgrade.StoredLevel;
+import dev.attune.services.upgrade.UpgradeService;
 import dev.attune.storage.revisions.MvRevisionStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +65,7 @@ final class StoredFormatsTest {
                 assertThat(value(reads, "plain")).isEqualTo("value 2");
                 assertThat(value(reads, "engine")).isEqualTo(engine.toString());
                 assertThat(releases(reads)).hasSize(4);
-                assertThat(reads.compatibilityLevel().number()).isZero();
+                assertMigratedFrom(0, reads);
                 assertAuditChainIsIntact(reads);
                 Operation put = Operation.Put.of(Bytes.utf8("later" + start), Bytes.utf8("x"));
                 reads.run(new Operation.Txn(List.of(), List.of(put), List.of()));
@@ -94,7 +92,7 @@ final class StoredFormatsTest {
 
     @ParameterizedTest
     @EnumSource(Engine.class)
-    void aDirectoryOf7b562636_opensWithItsFilesAndItsLevel(Engine engine) throws Exception {
+    void aDirectoryOf7b562636_opensWithItsFiles(Engine engine) throws Exception {
         unpack("/format-2/7b562636-" + engine + ".zip");
         NodeOptions options =
                 NodeOptions.single(new MemberId("n1"), directory, 0, 0).withEngine(engine);
@@ -111,63 +109,51 @@ final class StoredFormatsTest {
                 assertThat(view.release().text().toUtf8()).isEqualTo("size: 2\n");
                 assertThat(releases(reads)).hasSize(2);
                 assertThat(value(reads, "plain")).isEqualTo("value");
-                assertThat(reads.compatibilityLevel().number()).isEqualTo(1);
+                assertMigratedFrom(1, reads);
             }
         }
     }
 
     @ParameterizedTest
     @EnumSource(Engine.class)
-    void aDirectoryOf1cd661d2_opensWhole_andIsMarkedOnlyByARaisedLevel(Engine engine) throws Exception {
+    void aDirectoryOf1cd661d2_opensWhole_andALaterFormatIsRefused(Engine engine) throws Exception {
         unpack("/format-2/1cd661d2-" + engine + ".zip");
         NodeOptions options =
                 NodeOptions.single(new MemberId("n1"), directory, 0, 0).withEngine(engine);
         Path identity = directory.resolve("identity.properties");
-        String unmarked = Files.readString(identity);
-        Principal ada = new Principal("ada", Optional.of(Role.ADMIN), "id");
-        for (int start = 0; start < 3; start++) {
+        for (int start = 0; start < 2; start++) {
             try (AttuneNode node = AttuneNode.start(options, cause -> {})) {
                 node.ready().get(60, TimeUnit.SECONDS);
                 KeyspaceClient reads = new KeyspaceClient(node.core().keyspace());
                 Audit audit = new Audit(Clock.systemUTC());
-                FileService files = FileServices.create(node.core().keyspace(), Clock.systemUTC())
-                        .reader();
+
                 var users = new UserService(
                         reads, new LoginService(reads, audit, Clock.systemUTC()), new PasswordHasher(1), audit);
-                var levels = new LevelService(
-                        reads, files, new TokenService(node.core().keyspace(), Clock.systemUTC()), audit);
 
                 assertThat(releases(reads)).hasSize(2);
                 assertThat(value(reads, "plain")).isEqualTo("value");
                 assertThat(users.exists("ann@example.org")).isTrue();
-                assertThat(reads.compatibilityLevel().number()).isEqualTo(2);
-                assertThat(levels.preview(ada).behaviors())
-                        .filteredOn(each -> each.name().equals("yaml-tags-refused"))
-                        .flatExtracting(LevelPreview.Behavior::affected)
-                        .containsExactly("prod/orders/default/application.yaml");
+                assertMigratedFrom(2, reads);
                 assertAuditChainIsIntact(reads);
-                if (start == 1) levels.set(ada, 6);
-                assertAuditChainIsIntact(reads);
-                levels.set(ada, 2);
             }
-            assertThat(Files.readString(identity).equals(unmarked)).isEqualTo(start == 0);
         }
 
         Files.writeString(
                 identity,
-                Files.readString(identity).replace("format 6", "format " + (ClusterFeature.SUPPORTED_LEVEL + 1)));
+                Files.readString(identity)
+                        .replace("format " + DataFormat.CURRENT, "format " + (DataFormat.CURRENT + 1)));
         assertThatThrownBy(() -> AttuneNode.start(options, cause -> {}))
-                .hasMessageContaining("reads formats up to " + ClusterFeature.SUPPORTED_LEVEL);
+                .hasMessageContaining("reads formats up to " + DataFormat.CURRENT);
     }
 
     @ParameterizedTest
     @EnumSource(Engine.class)
-    void aDirectoryOf0b4cc7c4_opensWhole_andKeepsItsLevelAndFormat(Engine engine) throws Exception {
+    void aDirectoryOf0b4cc7c4_opensWhole_alsoFromItsLog(Engine engine) throws Exception {
         unpack("/format-3/0b4cc7c4-" + engine + ".zip");
         NodeOptions options =
                 NodeOptions.single(new MemberId("n1"), directory, 0, 0).withEngine(engine);
         Path identity = directory.resolve("identity.properties");
-        String marked = Files.readString(identity);
+
         Coordinate file = new Coordinate("prod", "orders", Coordinate.DEFAULT_CLUSTER, "application.yaml");
 
         for (int start = 0; start < 2; start++) {
@@ -182,13 +168,21 @@ final class StoredFormatsTest {
                 assertThat(view.release().text().toUtf8()).isEqualTo("size: 2\n");
                 assertThat(releases(reads)).hasSize(3);
                 assertThat(value(reads, "plain")).isEqualTo("value");
-                assertThat(reads.compatibilityLevel().number()).isEqualTo(3);
+                assertMigratedFrom(3, reads);
                 assertAuditChainIsIntact(reads);
             }
-            assertThat(Files.readString(identity)).contains("format 3").isEqualTo(marked);
+            assertThat(Files.readString(identity)).contains("format " + DataFormat.CURRENT);
             // The second start replays the log.
             MvRevisionStore.delete(DataDirectory.state(directory));
         }
+    }
+
+    private static void assertMigratedFrom(int level, KeyspaceClient reads) {
+        assertThat(StoredLevel.read(range -> reads.range(range, ReadLevel.LINEARIZABLE)))
+                .isEqualTo(StoredLevel.MIGRATED);
+        assertThat(UpgradeService.createProblemSource(reads).find(0))
+                .extracting(each -> each.finding().subject())
+                .containsExactly("level " + level);
     }
 
     private static void assertAuditChainIsIntact(KeyspaceClient reads) {

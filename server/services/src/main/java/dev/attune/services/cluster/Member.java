@@ -10,7 +10,6 @@ import dev.attune.model.kv.SystemKeys;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import dev.attune.model.wire.MalformedException;
-import dev.attune.services.keyspace.ClusterFeature;
 import java.net.InetSocketAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,21 +53,21 @@ public record Member(MemberId id, String peerAddress, String apiAddress, Placeme
         return new MemberId(key.toUtf8().substring(1 + FOLDER.length()));
     }
 
-    /** Returns the value of the record, with the feature level of this version. */
+    /** Returns the value of the record, with the data format of this release. */
     public Bytes value() {
         Encoder out = new Encoder().byteValue(VERSION).text(peerAddress).text(apiAddress);
-        // Earlier versions ignore these trailing fields.
+
         return out.text(placement.dataCenter())
                 .bool(placement.replica())
-                .varint(ClusterFeature.SUPPORTED_LEVEL)
+                .varint(DataFormat.CURRENT)
                 .toBytes();
     }
 
-    /** Returns the {@link ClusterFeature} level of the version that wrote a record. */
-    public static long readFeatureLevel(KeyValue record) {
+    /** Returns the {@link DataFormat} of the release that wrote a record; 0 for the first ones, which stored none. */
+    public static long readFormat(KeyValue record) {
         Decoder in = new Decoder(record.value());
         requireVersion(in);
-        // Each checked write asks for the level, so the addresses and the placement are only skipped.
+
         in.slice();
         in.slice();
         if (in.remaining() == 0) return 0;

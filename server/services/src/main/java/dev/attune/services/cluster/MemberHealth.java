@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param diskBytes the size of that disk
  * @param version its version of Attune
  * @param instances the number of instances connected to it
+ * @param format the {@link DataFormat} of its release; 0 if that is an earlier one
  */
 public record MemberHealth(
         long appliedIndex,
@@ -23,7 +24,8 @@ public record MemberHealth(
         long diskBytes,
         String version,
         int instances,
-        Upkeep upkeep) {
+        Upkeep upkeep,
+        int format) {
     /**
      * The conditions that may need an operator's attention. Times are in epoch milliseconds.
      *
@@ -47,7 +49,7 @@ public record MemberHealth(
             List<String> missingKeys,
             String keyFileProblem,
             boolean diskFull) {
-        /** For a witness, or a version that does not report its encryption keys. */
+        /** Creates the conditions of a witness, which has no encryption keys. */
         public Upkeep(long clockMillis, String notReady, long certificateEndsMillis, Backups backups) {
             this(
                     clockMillis,

@@ -44,7 +44,7 @@ record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries, List<K
     private static List<KeyValue> dropDowngraded(List<KeyValue> summaries, List<KeyValue> members) {
         Set<String> older = new HashSet<>();
         for (KeyValue each : members)
-            if (Member.readFeatureLevel(each) < ClusterFeature.LOCAL_INSTANCES.level())
+            if (Member.readFormat(each) < ClusterFeature.LOCAL_INSTANCES.level())
                 older.add(Member.idOfKey(each.key()).value());
         if (older.isEmpty()) return summaries;
         return summaries.stream()

@@ -75,6 +75,14 @@ public interface Keyspace {
         return CompatibilityLevel.NEWEST;
     }
 
+    /**
+     * Blocks, and fails with {@code FAILED_PRECONDITION} while a member has an earlier release. Call it before writing data that the last
+     * release would misread. A keyspace without members never fails.
+     *
+     * @param subject starts the message
+     */
+    default void requireCurrentFormat(String subject) {}
+
     /** Returns the size of the keys and values of these ranges in this node's state, without reading them; 0 without access to the store's index. */
     default CompletableFuture<Long> measure(List<KeyRange> ranges) {
         return CompletableFuture.completedFuture(0L);

@@ -71,6 +71,11 @@ public final class KeyspaceClient {
         if (used) requireFeature(feature);
     }
 
+    /** See {@link Keyspace#requireCurrentFormat}. */
+    public void requireCurrentFormat(String subject) {
+        keyspace.requireCurrentFormat(subject);
+    }
+
     /** Returns for each range the newest revision up to {@code revision} that changed one of its keys, or 0. */
     public List<Long> findLastChanges(List<KeyRange> ranges, long revision) {
         return Futures.await(keyspace.lastChanges(ranges, revision));

@@ -4,14 +4,8 @@ import dev.attune.api.health.Finding;
 
 /**
  * A finding of a source. Its text reaches chat channels, so it must not quote a value.
- *
- * @param countsAtEveryLevel whether it also makes the doctor fail below compatibility level 6
  */
-public record OpenProblem(ProblemScope scope, Finding finding, boolean countsAtEveryLevel) {
-
-    public OpenProblem(ProblemScope scope, Finding finding) {
-        this(scope, finding, false);
-    }
+public record OpenProblem(ProblemScope scope, Finding finding) {
 
     boolean isHarm() {
         return finding.code().equals(Finding.HARM);

@@ -5,7 +5,6 @@ import dev.attune.access.Principal;
 import dev.attune.api.ApiValues;
 import dev.attune.api.health.Finding;
 import dev.attune.api.health.ProblemList;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.services.keyspace.KeyspaceClient;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,7 +25,7 @@ public final class ProblemService {
     public ProblemList list(Principal caller, boolean fresh) {
         caller.require(Permission.KNOWN);
         boolean includesNodes = caller.may(Permission.READ);
-        boolean allCount = store.compatibilityLevel().enables(CompatibilityLevel.Behavior.EVERY_PROBLEM_COUNTS);
+
         List<ProblemList.Entry> entries = new ArrayList<>();
         Set<String> hiddenCodes = new HashSet<>();
         for (DatedProblem each : fresh && includesNodes ? monitor.refresh() : monitor.readRecent()) {
@@ -35,12 +34,12 @@ public final class ProblemService {
             String since = ApiValues.time(each.sinceMillis());
             boolean mayFail = !Finding.neverFailsDoctor(finding.code());
             if (problem.scope().isVisibleTo(caller))
-                entries.add(ProblemList.Entry.of(finding, since, mayFail && (allCount || problem.countsAtEveryLevel()))
+                entries.add(ProblemList.Entry.of(finding, since, mayFail)
                         .withScope(
                                 problem.scope().environment(), problem.scope().applications()));
             // This caller can read the code in the metrics, and may be following its alert.
             else if (includesNodes && finding.severity() == Finding.Severity.PROBLEM && hiddenCodes.add(finding.code()))
-                entries.add(ProblemList.Entry.of(describeHidden(finding.code()), since, mayFail && allCount));
+                entries.add(ProblemList.Entry.of(describeHidden(finding.code()), since, mayFail));
         }
         return new ProblemList(includesNodes, entries);
     }

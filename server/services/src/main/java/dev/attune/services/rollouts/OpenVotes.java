@@ -25,7 +25,7 @@ public final class OpenVotes {
     private OpenVotes() {}
 
     /** Returns one write for each such rollout. The result depends only on the data, so it is the same on every restored member. */
-    public static List<Operation> listAborts(Function<Operation.Range, List<KeyValue>> read, boolean pausesStages) {
+    public static List<Operation> listAborts(Function<Operation.Range, List<KeyValue>> read) {
         List<Operation> writes = new ArrayList<>();
         KeyRange left = RolloutKeys.all();
         while (true) {
@@ -34,7 +34,7 @@ public final class OpenVotes {
             KeyValue stored = next.get(0);
             RolloutKeys.Address address = RolloutKeys.parse(stored.key()).orElse(null);
             if (address instanceof RolloutKeys.Address.OfRecord)
-                stop(RolloutRecordCodec.decodeRecord(stored.value()), pausesStages)
+                stop(RolloutRecordCodec.decodeRecord(stored.value()))
                         .ifPresent(record ->
                                 writes.add(Operation.Put.of(stored.key(), RolloutRecordCodec.encode(record))));
             // A rollout can have thousands of targets, which are skipped at once.
@@ -46,12 +46,9 @@ public final class OpenVotes {
         }
     }
 
-    private static Optional<RolloutRecord> stop(RolloutRecord record, boolean pausesStages) {
+    private static Optional<RolloutRecord> stop(RolloutRecord record) {
         // A protected write never pauses. Its vote is over, and the loss of its canary rolls it back.
-        if (pausesStages
-                && record.phase() == Phase.STAGE
-                && !record.paused()
-                && record.kind() != RolloutKind.PROTECTED_WRITE)
+        if (record.phase() == Phase.STAGE && !record.paused() && record.kind() != RolloutKind.PROTECTED_WRITE)
             return Optional.of(record.withPaused(true, "the cluster was restored from a backup during this stage"));
         if (record.plan().strategy() instanceof Strategy.Immediate || record.kind() == RolloutKind.PUBLISHED_WRITE)
             return Optional.empty();

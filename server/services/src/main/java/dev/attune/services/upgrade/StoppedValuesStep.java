@@ -31,6 +31,8 @@ import java.util.Set;
 final class StoppedValuesStep implements MigrationStep {
     private static final Bytes FOLDER = SystemKeys.of("stopped/");
 
+    static final KeyRange RECORDS = KeyRange.prefix(FOLDER);
+
     /** @param stops newest first */
     private record Stored(List<Stop> stops) {}
 
@@ -39,7 +41,7 @@ final class StoppedValuesStep implements MigrationStep {
 
     @Override
     public void run(Migration migration) {
-        Operation.Range keys = Operation.Range.of(KeyRange.prefix(FOLDER)).withView(Operation.View.KEYS_ONLY);
+        Operation.Range keys = Operation.Range.of(RECORDS).withView(Operation.View.KEYS_ONLY);
         for (KeyValue each :
                 migration.store().found(keys, ReadLevel.LINEARIZABLE).keyValues()) {
             boolean done = false;

@@ -58,7 +58,6 @@ import dev.attune.services.keyspace.LeaseTracker;
 import dev.attune.services.keyspace.OneLease;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreKeyspace;
-import dev.attune.services.level.LevelService;
 import dev.attune.services.notify.NotificationService;
 import dev.attune.services.notify.delivery.NotificationSender;
 import dev.attune.services.pipeline.DeliveryStatus;
@@ -78,6 +77,7 @@ import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.services.subscribe.SharedSubscriptions;
 import dev.attune.services.subscribe.SubscriptionService;
+import dev.attune.services.upgrade.UpgradeService;
 import dev.attune.store.WatchMessage;
 import dev.attune.store.WatchSpec;
 import java.lang.reflect.Proxy;
@@ -171,7 +171,7 @@ final class ServicesTest {
                 RestoreService.class,
                 RebalanceService.class,
                 DrainService.class,
-                LevelService.class,
+                UpgradeService.class,
                 RolloutService.class,
                 TokenService.class,
                 AccessKeys.class,
@@ -445,14 +445,11 @@ final class ServicesTest {
                 by -> tokens.create(by, "ci", Role.READER, Optional.empty(), Scope.NONE));
         matrix.row("TokenService.list/1", admin, tokens::list);
         matrix.row("TokenService.listPermissions/1", admin, tokens::listPermissions);
-        LevelService levels = new LevelService(
-                new KeyspaceClient(store),
-                FileServices.create(store, Clock.systemUTC()).reader(),
-                tokens,
-                new Audit(Clock.systemUTC()));
-        matrix.row("LevelService.read/1", Permission.KNOWN, levels::read);
-        matrix.row("LevelService.preview/1", admin, levels::preview);
-        matrix.row("LevelService.set/2", admin, by -> levels.set(by, 1));
+        UpgradeService upgrades = new UpgradeService(new KeyspaceClient(store), new Audit(Clock.systemUTC()));
+        matrix.row("UpgradeService.accept/1", admin, by -> {
+            upgrades.accept(by);
+            return true;
+        });
         matrix.row(
                 "TokenService.revoke/2",
                 Permission.ISSUE_TOKENS,

@@ -62,6 +62,7 @@ public final class ClusterCommands {
         cluster.addSubcommand("rebalance", new Rebalance());
         cluster.addSubcommand("snapshot", snapshot);
         cluster.addSubcommand("accept-restore", new AcceptRestore());
+        cluster.addSubcommand("accept-upgrade", new AcceptUpgrade());
         cluster.addSubcommand("compact", new Compact());
         return cluster;
     }
@@ -410,6 +411,16 @@ public final class ClusterCommands {
                     answer,
                     () ->
                             "Applications switch to this cluster when they next connect. To find those that do not: attune cluster doctor");
+            return 0;
+        }
+    }
+
+    @Command(description = "Remove the notes of an upgrade from the doctor's list, after you have read them.")
+    static final class AcceptUpgrade extends BaseCommand {
+        @Override
+        public Integer call() {
+            JsonNode answer = context.client().call(ApiRequest.of("POST", BASE.resolve("accept-upgrade")));
+            context.answer(answer, () -> "The notes are removed. The audit log keeps what the upgrade changed.");
             return 0;
         }
     }

@@ -1,0 +1,45 @@
+package dev.attune.services.upgrade;
+
+import dev.attune.access.Permission;
+import dev.attune.access.Principal;
+import dev.attune.api.health.Finding;
+import dev.attune.config.record.Records;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.problems.OpenProblem;
+import dev.attune.services.problems.ProblemSource;
+import java.util.List;
+
+/** Lists the notes of the migration as problems, until an administrator accepts them. Thread-safe; blocks. */
+public final class UpgradeService {
+    private final KeyspaceClient store;
+    private final Audit audit;
+
+    public UpgradeService(KeyspaceClient store, Audit audit) {
+        this.store = store;
+        this.audit = audit;
+    }
+
+    /** Returns the source of the notes. */
+    public static ProblemSource createProblemSource(KeyspaceClient store) {
+        return nowMillis -> store.range(UpgradeNote.ALL, ReadLevel.STALE).stream()
+                .map(each -> Records.read(each.value(), UpgradeNote.class))
+                .map(note -> new OpenProblem(
+                        note.scope(), Finding.problem("upgrade-note", note.subject(), note.what(), note.next())))
+                .toList();
+    }
+
+    /** Deletes the notes; idempotent. Fails with {@code FAILED_PRECONDITION} until all nodes are upgraded. */
+    public void accept(Principal caller) {
+        caller.require(Permission.ADMIN);
+        store.requireCurrentFormat("Accepting the upgrade");
+        store.run(new Operation.Txn(
+                List.of(),
+                List.of(
+                        new Operation.Delete(UpgradeNote.ALL, false),
+                        audit.record(caller.name(), "upgrade.accept", "", "")),
+                List.of()));
+    }
+}

@@ -7,8 +7,6 @@ public enum WarningCode {
     // Rollbacks
     RESTART_NEEDED,
     PLACEHOLDER_UNDEFINED,
-    SECRET_RESTORED,
-    WIDE_ROLLBACK,
 
     // Rules
     MATCHES_NOTHING,
@@ -39,9 +37,7 @@ public enum WarningCode {
     NOT_CHECKED,
     OVERRIDDEN,
     PINNED_VALUE,
-    QUEUE_REVERTS,
     REFERENCE_STALE,
-    ROLLOUT_OBSOLETE,
     SCHEDULED_CHANGE,
     SECRET_COPIED,
     SECRET_EMPTY,

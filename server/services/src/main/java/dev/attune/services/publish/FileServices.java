@@ -1,6 +1,5 @@
 package dev.attune.services.publish;
 
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.files.DeclaredValues;
@@ -15,7 +14,6 @@ import dev.attune.services.policies.PolicyFiles;
 import dev.attune.services.policies.PolicyTexts;
 import dev.attune.services.secrets.Secrets;
 import java.time.Clock;
-import java.util.function.Supplier;
 
 /** The services for files on one keyspace, as a node or a test wires them. Pass a class only the parts that it uses. */
 public record FileServices(
@@ -24,8 +22,7 @@ public record FileServices(
         CanaryService canaries,
         WritePipeline pipeline,
         DeclaredValues declared,
-        PolicyCache policyCache,
-        Supplier<CompatibilityLevel> level) {
+        PolicyCache policyCache) {
     public static FileServices create(
             Keyspace keyspace,
             Clock clock,
@@ -54,8 +51,7 @@ public record FileServices(
                 new CanaryService(pipeline, clock),
                 pipeline,
                 declared,
-                policyCache,
-                store::compatibilityLevel);
+                policyCache);
     }
 
     /** Creates services whose writes ask no instance. */

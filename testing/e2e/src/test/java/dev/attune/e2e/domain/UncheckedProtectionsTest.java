@@ -216,19 +216,24 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
     }
 
     @Test
-    void authorOfAnOldValue_cannotApproveItsPromotion() throws IOException {
+    void authorOfAnOldValue_cannotApproveItsPromotion_orItWarns() throws IOException {
         String source = "staging/orders/app.yaml";
         String promote = "promote " + source + " " + name + " --key size";
         requireApprovals();
         put(source, "size: 1\n");
         InProcessCli author = node.as("olga", "publisher");
         ok(author, "set " + source + " size 2");
-        for (int i = 0; i < 48; i++) put(source, "size: 2\nother: " + i + "\n");
+        for (int i = 0; i < 49; i++) put(source, "size: 2\nother: " + i + "\n");
 
-        put(source, "size: 2\n");
         assertThat(ok(promote)).doesNotContain("warning");
         assertThat(author.refused(
                         "", "change", "approve", name, changes(name, "REVIEW").get(0)))
                 .contains("promoted release");
+
+        ok("environment settings staging --keep-releases 1");
+        ok("environment prune staging");
+        assertThat(exits(1, promote + STRICT))
+                .containsOnlyOnce("warning: The author of size")
+                .contains("authors-incomplete");
     }
 }

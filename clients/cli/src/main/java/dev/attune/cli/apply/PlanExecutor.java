@@ -70,8 +70,7 @@ public final class PlanExecutor {
                             retry,
                             step.files().stream().map(PlannedFile::desired).toList(),
                             rollouts.findRequested(),
-                            // Only a node that reports rollouts knows this field.
-                            step.findRunning().isPresent() ? true : null,
+                            null,
                             ApiValues.emptyToNull(authors)));
                     if (changes.isEmpty()) source.recordCommit(plan.commit());
                     if (PlanResult.isReleased(change)) delivered = change.id();

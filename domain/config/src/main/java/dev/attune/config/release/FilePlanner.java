@@ -161,7 +161,7 @@ public final class FilePlanner {
      * Writes {@code text} as a release that only the instances of a canary (gray) rule get. A rule of the same name is
      * replaced, and keeps its salt and by default its position.
      *
-     * @param keys the keys that the rule overrides; null if it does not follow its file
+     * @param keys the keys that the rule overrides
      * @throws AttuneException {@code NOT_FOUND} if there is no such file, otherwise as for publishing
      */
     public FilePlan gray(
@@ -169,7 +169,7 @@ public final class FilePlanner {
             Optional<Pointer> present,
             Content text,
             GrayDraft rule,
-            @Nullable KeySet keys,
+            KeySet keys,
             TxnAttachments bound,
             ReleaseMetadata metadata) {
         checkBase(file, present, metadata);

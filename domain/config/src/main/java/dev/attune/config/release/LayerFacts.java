@@ -35,7 +35,7 @@ public record LayerFacts(@Nullable KeySet ruleKeys, long mergedWith, long copyOf
         return note.find() ? new LayerFacts(null, Long.parseLong(note.group(1)), 0) : NONE;
     }
 
-    /** Returns the message of a copy, with the note that a node of format 4 needs. */
+    /** Returns the message of a copy, with a note that names the write for which it was made. */
     String annotate(String message) {
         return (Excerpts.truncate(NOTE.matcher(message).replaceFirst(""), Release.MESSAGE_LENGTH_MAX / 2)
                         + " (merged with release " + mergedWith + ")")

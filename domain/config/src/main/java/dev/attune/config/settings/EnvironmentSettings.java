@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param emergencyPolicies the tuning policies, as {@code application/name}, that may turn their flag off despite
  *     approvals and freeze windows
  * @param applicationApprovals the approvals of the applications that need another number; see {@link #forApplications}
- * @param bake null for the defaults. An earlier version has no bake time, and ignores this
+ * @param bake null for the defaults
  */
 public record EnvironmentSettings(
         int approvals,

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.ParseLimits;
+import dev.attune.config.layers.KeySet;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -111,7 +112,7 @@ final class HeldPointerTest {
                         present,
                         new FilePlanner.Content(document(NEXT)),
                         rule,
-                        null,
+                        KeySet.NONE,
                         TxnAttachments.NOTHING,
                         DRAFT));
         for (Runnable each : writes) {

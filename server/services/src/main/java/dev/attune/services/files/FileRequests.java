@@ -35,6 +35,7 @@ public final class FileRequests {
                 .query("cluster", "where the instance's lookup starts; default when absent")
                 .query("dataCenter", "data center of the instance, the second overlay of its lookup")
                 // The last release's CLI sends this.
+                // The last release's CLI sends this.
                 .query("dataCentre", "alias of dataCenter")
                 .query("ip", "its address")
                 .query("labels", "its labels, as key=value with commas between them");

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** What a request says about the effect of its write. It decides which of Attune's own stops the write may repeat. */
 public enum Intent {
     NONE,
-    /** It names the strategy {@code checked}. Versions up to 07348159 advise that to confirm a write that was stopped in its stage. */
+    /** It names the strategy {@code checked}. That confirms a write that was stopped in its stage. */
     IF_REPEATED,
     DECLARED;
 

@@ -75,7 +75,7 @@ public final class WriteChecks {
                 ReadLevel.LINEARIZABLE);
     }
 
-    /** Notes what the author of a rollback must know. Released clients get that with the delivery of an undo, and otherwise apart from it. */
+    /** Notes what the author of a rollback must know. Clients get that with the delivery of an undo, and otherwise apart from it. */
     private static void checkRollback(ReleaseGate.AdmittedPlan plan) {
         boolean undo = plan.unwrap().batch().clearance() == Clearance.UNDO;
         summarize(plan.describeRollback())
@@ -94,7 +94,7 @@ public final class WriteChecks {
         }
     }
 
-    /** Released clients expect these messages without their codes, and would show them twice if they came in both forms. */
+    /** After a real write, these messages are notes. Clients would show them twice if they came with their codes too. */
     private static void note(List<CodedWarning> warnings) {
         summarize(warnings.stream().map(CodedWarning::message).toList()).ifPresent(RequestWarnings::addDeliveryNote);
     }

@@ -16,8 +16,7 @@ import java.util.TreeSet;
 
 /**
  * Selects the secrets that a rollback to a time leaves alone. A write of nothing but secrets is a rotation, and the old values may not work
- * any more. A secret that was written with other keys, such as a host, belongs to them and returns with them.
- * Not thread-safe; blocks.
+ * any more. A secret that was written with other keys, such as a host, belongs to them and returns with them. Not thread-safe; blocks.
  */
 public final class KeptSecrets {
     private final Map<Coordinate, List<Step>> byFile = new HashMap<>();

@@ -15,7 +15,6 @@ import dev.attune.api.apply.FileSource;
 import dev.attune.api.apply.ManagedPath;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
-import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.apply.SourceState;
 import dev.attune.api.apply.SourceStatusRequest;
 import dev.attune.api.apply.SourceStopRequest;
@@ -312,7 +311,6 @@ public final class ApplyService {
                 .filter(PreparedFile::needsChange)
                 .toList();
 
-        requireNotQueued(request, preparer, files);
         endRollouts(caller, preparer.rollouts(), files);
         Delivered<SourceChange> submitted = files.isEmpty()
                 ? Delivered.atOnce(new SourceChange("", ChangeState.RELEASED.name(), "", false))
@@ -324,19 +322,6 @@ public final class ApplyService {
                 write(each.planOwnership(source, caller, null).stream().toList());
         }
         return submitted;
-    }
-
-    /**
-     * A file is planned without the values of its running rollout, so a queued rollout of it would revert them. A caller that starts the rollout
-     * itself must therefore say that it will not queue it.
-     */
-    private static void requireNotQueued(SourceChangeRequest request, FilePreparer preparer, List<PreparedFile> files) {
-        if ((request.release() && request.rollout() == null) || Boolean.TRUE.equals(request.besideRollouts())) return;
-        for (PreparedFile each : files)
-            for (SourceRollout rollout : preparer.describeRollouts(each.file()))
-                if (!rollout.obsolete())
-                    throw FileRequests.invalid(each.file() + " is in rollout " + rollout.number()
-                            + " (expected: wait until it has ended)");
     }
 
     /** Ends the rollouts without which these files were planned. */

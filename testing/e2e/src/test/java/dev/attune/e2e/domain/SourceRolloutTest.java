@@ -3,15 +3,10 @@ package dev.attune.e2e.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.attune.api.apply.DesiredFile;
-import dev.attune.api.apply.SourceChangeRequest;
-import dev.attune.cli.output.CliJson;
 import dev.attune.client.config.Config;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -346,29 +341,5 @@ final class SourceRolloutTest extends VotingFixture {
         assertThat(promote(1, "size=99\nlog=debug\n", "")).contains("stopped value of size");
         promote(0, "size=20\nlog=debug\n", "");
         promote(0, "size=99\nlog=debug\n", "");
-    }
-
-    @Test
-    void earlierCli_cannotQueueAChangeThatRevertsTheRunningRollout() throws Exception {
-        stage();
-        String content = Base64.getEncoder().encodeToString("size=99\nlog=debug\n".getBytes(StandardCharsets.UTF_8));
-        // Under a rollout policy, its --if-busy is only in the request that follows this one.
-        var request = new SourceChangeRequest(
-                null,
-                "",
-                false,
-                true,
-                List.of(new DesiredFile("orders/default/app.properties", "app.properties", content, null, null)));
-
-        var response = rest().sendAsync(
-                        "POST",
-                        "/api/v1/envs/" + environment + "/sources/git/changes",
-                        CliJson.line(CliJson.tree(request)))
-                .get();
-
-        assertThat(response.body()).contains("INVALID_ARGUMENT", "is in rollout 1");
-        edit("size=99\nlog=debug\n");
-        apply(0, " --strategy atomic");
-        awaitFleet("99 debug", "10 debug");
     }
 }

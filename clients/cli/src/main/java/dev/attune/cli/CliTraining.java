@@ -30,7 +30,7 @@ public final class CliTraining {
             "file delete a/b/c",
             "cluster transfer a",
             "get --unknown");
-    private static final String BODY = "{\"a\":[1,true,\"text\"]}";
+    private static final String BODY = "{\"a\":[1,true,\"text\"],\"files\":[],\"releases\":[]}";
     private static final String RESPONSE =
             "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: " + BODY.length() + "\r\n\r\n" + BODY;
 

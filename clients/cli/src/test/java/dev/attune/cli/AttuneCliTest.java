@@ -1,9 +1,26 @@
 package dev.attune.cli;
 
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.attune.api.apply.DryRunResponse;
+import dev.attune.api.catalog.RuleList;
+import dev.attune.api.files.ApplicationList;
+import dev.attune.api.files.EnvironmentList;
+import dev.attune.api.files.FileList;
+import dev.attune.api.files.ReleaseList;
+import dev.attune.api.instances.EffectiveResponse;
+import dev.attune.api.instances.OutcomeResponse;
+import dev.attune.api.settings.EnvironmentSettingsResponse;
+import dev.attune.api.tuning.BacktestResponse;
+import dev.attune.api.tuning.DecisionActionResponse;
+import dev.attune.api.tuning.DecisionExplanation;
+import dev.attune.api.tuning.KeyTimeline;
+import dev.attune.api.tuning.PolicyList;
+import dev.attune.cli.output.CliJson;
+import dev.attune.cli.output.SparseJson;
 import dev.attune.cli.output.Terminal;
 import dev.attune.ports.Ports;
 import java.io.ByteArrayInputStream;
@@ -34,6 +51,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 final class AttuneCliTest {
     private static final String RELEASE = "{\"release\":3,\"revision\":17,\"kind\":\"NORMAL\"}";
+
+    /** The responses that the stub completes, by the end of their path. */
+    private static final Map<String, Class<? extends Record>> RESPONSES = Map.ofEntries(
+            entry("/envs", EnvironmentList.class),
+            entry("/apps", ApplicationList.class),
+            entry("/files", FileList.class),
+            entry("/releases", ReleaseList.class),
+            entry("/outcome", OutcomeResponse.class),
+            entry("/effective", EffectiveResponse.class),
+            entry("/prod/settings", EnvironmentSettingsResponse.class),
+            entry("/dry-run", DryRunResponse.class),
+            entry("/rules", RuleList.class),
+            entry("/tune", PolicyList.class),
+            entry("/decisions/7", DecisionExplanation.class),
+            entry("/decisions/7/\\w+", DecisionActionResponse.class),
+            entry("/backtest", BacktestResponse.class),
+            entry("/timeline", KeyTimeline.class));
 
     /** A request as it arrived. */
     record Seen(String call, String body, Map<String, String> headers) {}
@@ -642,6 +676,10 @@ final class AttuneCliTest {
 
     private static void reply(HttpExchange exchange, int status, String body) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+        for (var each : RESPONSES.entrySet())
+            if (status == 200 && exchange.getRequestURI().getPath().matches(".*" + each.getKey()))
+                bytes = CliJson.line(CliJson.tree(SparseJson.read(CliJson.parse(bytes), each.getValue())))
+                        .getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(status, bytes.length);
         exchange.getResponseBody().write(bytes);
         exchange.close();

@@ -1,7 +1,6 @@
 package dev.attune.cli.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.attune.api.problem.Problem;
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
@@ -368,31 +367,34 @@ public final class ApiClient {
         } catch (IOException e) {
             text = new byte[0];
         }
-        Problem problem;
+        JsonNode problem;
         try {
-            problem = CliJson.read(CliJson.parse(text), Problem.class);
-        } catch (IllegalArgumentException | AttuneException e) {
+            problem = CliJson.parse(text);
+        } catch (IllegalArgumentException e) {
             // A proxy responded.
-            problem = new Problem("", "", response.statusCode(), "", "", "", "");
+            problem = CliJson.object();
         }
-        ErrorCode code = codeOf(problem.code(), response.statusCode());
+        // The JSON of a proxy may lack any of the fields.
+        String name = problem.path("code").asText("");
+        String title = problem.path("title").asText("");
+        String detail = problem.path("detail").asText("");
+        ErrorCode code = codeOf(name, response.statusCode());
         if ((response.statusCode() == 502 || response.statusCode() == 504)
-                && !code.name().equals(problem.code()))
+                && !code.name().equals(name))
             throw new IOException("a proxy got no response from the node (HTTP " + response.statusCode() + ")");
-        String title = problem.title().isEmpty() ? "HTTP status " + response.statusCode() : problem.title();
-        String detail = problem.detail();
+        String summary = title.isEmpty() ? "HTTP status " + response.statusCode() : title;
         // The server's advice is the same for every error of a code, and is written for HTTP clients.
         String next = code == ErrorCode.OUTCOME_UNKNOWN && !detail.contains("Run: ") ? CHECK_OUTCOME : "";
-        var message = new StringBuilder(detail.isEmpty() ? title : detail);
+        var message = new StringBuilder(detail.isEmpty() ? summary : detail);
         if (!next.isEmpty())
             message.append(message.toString().endsWith(".") ? " " : ". ").append(next);
-        if (detail.isEmpty() && problem.title().isEmpty() && text.length > 0) {
+        if (detail.isEmpty() && title.isEmpty() && text.length > 0) {
             message.append(": ").append(new String(text, 0, Math.min(text.length, 200), StandardCharsets.UTF_8));
         }
         return new AttuneException(code, message.toString());
     }
 
-    private static ErrorCode codeOf(@Nullable String name, int status) {
+    private static ErrorCode codeOf(String name, int status) {
         for (ErrorCode code : ErrorCode.values()) {
             if (code.name().equals(name)) return code;
         }

@@ -14,9 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses and writes JSON. The output escapes terminal control characters, and still parses to the same values. */
 public final class CliJson {
-    private static final ObjectMapper MAPPER = new ObjectMapper()
-            .setAnnotationIntrospector(new AbsentFieldDefaults())
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    private static final ObjectMapper MAPPER =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     private CliJson() {}
 

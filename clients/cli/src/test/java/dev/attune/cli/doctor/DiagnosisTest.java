@@ -11,6 +11,7 @@ import dev.attune.api.cluster.MemberReport;
 import dev.attune.api.health.Diagnosis;
 import dev.attune.api.health.Finding;
 import dev.attune.cli.output.CliJson;
+import dev.attune.cli.output.SparseJson;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,10 +29,10 @@ final class DiagnosisTest {
     private static List<Finding> diagnose(JsonNode members, JsonNode tokens, Instant now) {
         return Diagnosis.of(
                 members.valueStream()
-                        .map(each -> CliJson.read(each, MemberReport.class))
+                        .map(each -> SparseJson.read(each, MemberReport.class))
                         .toList(),
                 tokens.valueStream()
-                        .map(each -> CliJson.read(each, TokenInfo.class))
+                        .map(each -> SparseJson.read(each, TokenInfo.class))
                         .toList(),
                 now);
     }

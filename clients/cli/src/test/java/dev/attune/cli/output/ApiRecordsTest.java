@@ -47,14 +47,12 @@ final class ApiRecordsTest {
     }
 
     @Test
-    void responseOfAnotherVersion_isReadAndKeepsItsUnknownFields() {
+    void responseOfANewerVersion_isReadAndKeepsItsUnknownFields() {
         var response = new ApiResponse<>(parse("{\"release\": 3, \"future\": true}"), PublishResponse.class);
 
         assertThat(response.body().info().release()).isEqualTo(3);
-        assertThat(response.body().info().author()).isEmpty();
         assertThat(response.body().unresolved()).isNull();
         assertThat(response.json().has("future")).isTrue();
-        assertThat(CliJson.read(parse("{}"), FileList.class).files()).isEmpty();
     }
 
     @Test

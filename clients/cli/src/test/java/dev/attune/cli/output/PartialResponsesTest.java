@@ -15,6 +15,8 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +25,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs commands against a stub that gives a complete response, and then a partial one. */
 class PartialResponsesTest {
     private static final String UNREACHABLE = "\"unreachable\": [{\"node\": \"n2\", \"instances\": 3}]";
+
+    private static final String EMPTY_LISTS = Stream.of(
+                    "environments",
+                    "applications",
+                    "instances",
+                    "files",
+                    "importers",
+                    "keys",
+                    "hits",
+                    "rollouts",
+                    "records")
+            .map(name -> '"' + name + "\": []")
+            .collect(Collectors.joining(", "));
 
     @TempDir
     Path home;
@@ -71,7 +86,8 @@ class PartialResponsesTest {
         stub.createContext("/", exchange -> {
             String fields = pages[Math.min(requests.getAndIncrement(), pages.length - 1)];
             exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write(("{" + fields + "}").getBytes(UTF_8));
+            exchange.getResponseBody()
+                    .write((command.contains("unused") ? body.replace("\"instances\": [], ", "") : body).getBytes(UTF_8));
             exchange.close();
         });
         stub.start();

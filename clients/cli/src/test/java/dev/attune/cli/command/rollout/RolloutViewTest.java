@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.cli.ExitCode;
 import dev.attune.cli.output.CliJson;
+import dev.attune.cli.output.SparseJson;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,7 @@ final class RolloutViewTest {
     void line_saysWhereItStandsAndWhy() {
         String rollout = "{\"number\":7,\"phase\":\"STAGE\",\"stage\":2,\"paused\":true,"
                 + "\"states\":{\"OFFERED\":3,\"APPLIED\":1},\"reason\":\"paused by ada\"}";
-        var response = CliJson.read(CliJson.parse(rollout.getBytes(StandardCharsets.UTF_8)), RolloutResponse.class);
+        var response = SparseJson.read(CliJson.parse(rollout.getBytes(StandardCharsets.UTF_8)), RolloutResponse.class);
 
         assertThat(RolloutView.line(response))
                 .isEqualTo("rollout 7 rolling out at stage 2, paused (3 pending, 1 applied): paused by ada");
@@ -41,7 +42,7 @@ final class RolloutViewTest {
     void restartsWithoutARelease_areNeitherReleasedNorRefused(String phase, boolean pendingOnly, String word) {
         var rollout = CliJson.object().put("number", 7).put("phase", phase).put("ended", true);
         rollout.putObject("restart").put("pendingOnly", pendingOnly);
-        var response = CliJson.read(rollout, RolloutResponse.class);
+        var response = SparseJson.read(rollout, RolloutResponse.class);
 
         assertThat(RolloutView.line(response)).isEqualTo("rollout 7 " + word);
     }
@@ -51,7 +52,7 @@ final class RolloutViewTest {
         var rollout =
                 CliJson.object().put("number", 7).put("phase", "COMMITTED").put("left", 2);
         rollout.putObject("states").put("APPLIED", 2).put("LOST", 3);
-        var response = CliJson.read(rollout, RolloutResponse.class);
+        var response = SparseJson.read(rollout, RolloutResponse.class);
 
         assertThat(RolloutView.line(response)).endsWith("(2 applied, 1 lost, 2 left)");
     }
@@ -65,7 +66,7 @@ final class RolloutViewTest {
                     {"guards": [{"guard": "errors", "verdict": "OK", "margin": 0.5, "reason": "within the margin"}]}]},
                   {"stage": 2, "judgement": "UNDECIDED", "reason": "inconclusive: no data", "applications": []}]}
                 """;
-        var response = CliJson.read(CliJson.parse(rollout.getBytes(StandardCharsets.UTF_8)), RolloutResponse.class);
+        var response = SparseJson.read(CliJson.parse(rollout.getBytes(StandardCharsets.UTF_8)), RolloutResponse.class);
 
         assertThat(RolloutView.describeChecks(response))
                 .containsExactly(

@@ -2177,7 +2177,7 @@ export interface components {
             next: string;
             /** @description When it was first seen. */
             since?: string;
-            /** @description Whether it makes the doctor fail at the cluster's compatibility level. */
+            /** @description Whether it makes the doctor fail. */
             failsDoctor: boolean;
             /** @description Absent if it is about the server cluster. */
             environment?: string;

@@ -22,8 +22,8 @@ final class ArgumentsTest {
         var print = new PrintStream(err, true, StandardCharsets.UTF_8);
         var terminal = new Terminal(new ByteArrayInputStream(new byte[0]), print, print, false);
         // With an invalid address, a line that is accepted by mistake reaches no node.
-Map<String, String> variables = Map.of("HOME", "/none", "ATTUNE_ENDPOINTS", "invalid://none");
-int exit = AttuneCli.run(arguments, terminal, variables, Path.of("/none"));
+        Map<String, String> variables = Map.of("HOME", "/none", "ATTUNE_ENDPOINTS", "invalid://none");
+        int exit = AttuneCli.run(arguments, terminal, variables, Path.of("/none"));
         assertThat(exit).isEqualTo(ExitCode.USAGE.number());
         return err.toString(StandardCharsets.UTF_8);
     }

@@ -27,15 +27,7 @@ class PartialResponsesTest {
     private static final String UNREACHABLE = "\"unreachable\": [{\"node\": \"n2\", \"instances\": 3}]";
 
     private static final String EMPTY_LISTS = Stream.of(
-                    "environments",
-                    "applications",
-                    "instances",
-                    "files",
-                    "importers",
-                    "keys",
-                    "hits",
-                    "rollouts",
-                    "records")
+                    "environments", "applications", "files", "importers", "keys", "hits", "rollouts", "records")
             .map(name -> '"' + name + "\": []")
             .collect(Collectors.joining(", "));
 
@@ -85,9 +77,12 @@ class PartialResponsesTest {
         HttpServer stub = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         stub.createContext("/", exchange -> {
             String fields = pages[Math.min(requests.getAndIncrement(), pages.length - 1)];
+            // The list of unused keys only counts the instances.
+            String instances = ", \"instances\": " + (command.contains("unused") ? "0" : "[]");
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody()
-                    .write((command.contains("unused") ? body.replace("\"instances\": [], ", "") : body).getBytes(UTF_8));
+                    .write(("{" + EMPTY_LISTS + instances + (fields.isEmpty() ? "" : ", " + fields) + "}")
+                            .getBytes(UTF_8));
             exchange.close();
         });
         stub.start();

@@ -18,8 +18,7 @@ public record ProblemList(
             String what,
             @JsonPropertyDescription("What to do.") String next,
             @JsonPropertyDescription("When it was first seen.") @Nullable String since,
-            @JsonPropertyDescription("Whether it makes the doctor fail at the cluster's compatibility level.")
-                    boolean failsDoctor,
+            @JsonPropertyDescription("Whether it makes the doctor fail.") boolean failsDoctor,
             @JsonPropertyDescription("Absent if it is about the server cluster.") @Nullable String environment,
             @JsonPropertyDescription("The affected applications; empty for the whole environment.") @Nullable List<String> applications) {
         public static Entry of(Finding finding, @Nullable String since, boolean counts) {

@@ -1,4 +1,4 @@
-/** The list of problems. Its checks of members and tokens are here, because the CLI runs them itself for nodes of earlier versions. */
+/** The list of problems. */
 @NullMarked
 package dev.attune.api.health;
 

@@ -2,7 +2,6 @@ package dev.attune.server.node;
 
 import dev.attune.api.ApiValues;
 import dev.attune.api.access.TokenInfo;
-import dev.attune.api.health.Diagnosis;
 import dev.attune.api.health.Finding;
 import dev.attune.config.record.Records;
 import dev.attune.consensus.MemberId;
@@ -11,6 +10,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.server.api.ClusterJson;
+import dev.attune.server.membership.Diagnosis;
 import dev.attune.services.auth.TokenRecord;
 import dev.attune.services.cluster.ClusterStatus;
 import dev.attune.services.cluster.MemberHealth;

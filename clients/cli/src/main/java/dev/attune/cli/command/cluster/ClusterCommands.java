@@ -55,7 +55,7 @@ public final class ClusterCommands {
         cluster.addSubcommand("doctor", new DoctorCommand());
         cluster.addSubcommand("members", new Members());
         cluster.addSubcommand("add", new Add());
-        cluster.addSubcommand("make-voter", new Promote(), "promote");
+        cluster.addSubcommand("make-voter", new Promote());
         cluster.addSubcommand("drain", new DrainCommand());
         cluster.addSubcommand("remove", new Remove());
         cluster.addSubcommand("transfer", new Transfer());

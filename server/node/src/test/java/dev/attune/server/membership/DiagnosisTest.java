@@ -1,17 +1,16 @@
-package dev.attune.cli.doctor;
+package dev.attune.server.membership;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.api.access.TokenInfo;
 import dev.attune.api.cluster.MemberReport;
-import dev.attune.api.health.Diagnosis;
 import dev.attune.api.health.Finding;
-import dev.attune.cli.output.CliJson;
-import dev.attune.cli.output.SparseJson;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,17 +21,29 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class DiagnosisTest {
     private static final String WELL = "'kind': 'voter', 'version': '1', 'clock': '2030-01-01T00:00:00Z'";
 
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
     private static JsonNode json(String text) {
-        return CliJson.parse(text.replace('\'', '"').getBytes(UTF_8));
+        try {
+            return JSON.readTree(text.replace('\'', '"'));
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(text, e);
+        }
+    }
+
+    /** Returns the record with these fields, and the defaults for the others. */
+    private static <T> T read(JsonNode fields, String defaults, Class<T> type) {
+        return JSON.convertValue(((ObjectNode) json(defaults)).setAll((ObjectNode) fields), type);
     }
 
     private static List<Finding> diagnose(JsonNode members, JsonNode tokens, Instant now) {
         return Diagnosis.of(
                 members.valueStream()
-                        .map(each -> SparseJson.read(each, MemberReport.class))
+                        .map(each -> read(each, "{'kind': '', 'address': ''}", MemberReport.class))
                         .toList(),
                 tokens.valueStream()
-                        .map(each -> SparseJson.read(each, TokenInfo.class))
+                        .map(each -> read(each, "{'id': '', 'name': '', 'role': '', 'created': ''}", TokenInfo.class))
                         .toList(),
                 now);
     }
@@ -65,7 +76,7 @@ final class DiagnosisTest {
     void oneOfThreeMembersDiffers_thatIsFound(String fields, String expected) {
         ObjectNode third =
                 ((ObjectNode) json("{'id': 'n3', " + WELL + "}")).setAll((ObjectNode) json("{" + fields + "}"));
-        ArrayNode members = CliJson.array()
+        ArrayNode members = JSON.createArrayNode()
                 .add(json("{'id': 'n1', 'leader': true, " + WELL + "}"))
                 .add(json("{'id': 'n2', 'backups': {}, " + WELL + "}"))
                 .add(third);

@@ -1,11 +1,11 @@
-package dev.attune.api.health;
+package dev.attune.server.membership;
 
 import static dev.attune.api.ApiValues.orEmpty;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.attune.api.access.TokenInfo;
-import dev.attune.api.cluster.LevelInfo;
 import dev.attune.api.cluster.MemberReport;
+import dev.attune.api.health.Finding;
 import dev.attune.api.health.Finding.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,18 +65,6 @@ public final class Diagnosis {
     /** Returns whether only administrators may see a finding, because it is about tokens. */
     public static boolean isAboutTokens(Finding finding) {
         return finding.code().equals("token-expires") || finding.code().equals("last-admin-token-expires");
-    }
-
-    /** Returns advice if a higher compatibility level is available. */
-    public static Optional<Finding> checkLevel(LevelInfo level) {
-        if (level.level() >= level.newest()) return Optional.empty();
-        return Optional.of(new Finding(
-                Severity.ADVICE,
-                "level-available",
-                "",
-                "The cluster uses the defaults of compatibility level " + level.level() + ". Level " + level.newest()
-                        + " is available.",
-                "See what it changes: attune cluster level"));
     }
 
     private void voters() {

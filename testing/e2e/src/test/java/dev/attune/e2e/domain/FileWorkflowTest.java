@@ -383,6 +383,25 @@ final class FileWorkflowTest {
                 .contains("does not match");
     }
 
+    @Test
+    void unknownYamlTag_isRefusedOnlineAndOffline() throws IOException {
+        String content = "a: 1\nb: !Ref other\n";
+        Files.writeString(home.resolve("tag.yaml"), content);
+
+        assertThat(cli.refused(content, "put", "tags/a/a.yaml")).contains("! starts a YAML tag");
+        assertThat(refused("file validate tag.yaml")).contains("tag.yaml:2:4: error: ! starts a YAML tag");
+    }
+
+    @Test
+    void otherSpellingOfAKey_mustMatchTheSchemaOffline() throws IOException {
+        Files.writeString(home.resolve("pool.yaml"), "pool.maxSize: 500\n");
+        Files.writeString(
+                home.resolve("pool.json"),
+                "{'properties': {'pool': {'properties': {'max-size': {'maximum': 100}}}}}".replace('\'', '"'));
+
+        assertThat(refused("file validate pool.yaml --schema pool.json")).contains("maximum value of 100");
+    }
+
     private String run(String command) {
         return cli.ok("", command.split(" ", -1));
     }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
  * A program that uses the client of another centre as it is published: one source file below {@code src/test/clients}, in a
  * JVM of its own, on the class path of that client and nothing else.
  */
-final class ClientProgram implements AutoCloseable {
+public final class ClientProgram implements AutoCloseable {
     private static final Path SOURCES = Path.of("src", "test", "clients");
 
     private final RunningProcess process;
@@ -29,7 +29,7 @@ final class ClientProgram implements AutoCloseable {
      * @param source below {@code src/test/clients}
      * @param options of its JVM
      */
-    static ClientProgram start(
+    public static ClientProgram start(
             Path directory, String source, String classPath, List<String> options, String... arguments)
             throws IOException {
         List<String> jvm = ProcessLauncher.fastStart(128);
@@ -44,12 +44,12 @@ final class ClientProgram implements AutoCloseable {
     }
 
     /** Writes a line to its input. */
-    void say(String line) throws IOException {
+    public void say(String line) throws IOException {
         process.send(line);
     }
 
     /** Waits for a line that begins with this, behind what was awaited before; returns it. */
-    String line(String beginning, Duration most) throws IOException, InterruptedException, TimeoutException {
+    public String line(String beginning, Duration most) throws IOException, InterruptedException, TimeoutException {
         await(beginning, most);
         int from = read - beginning.length();
         await("\n", most);

@@ -5,24 +5,26 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.client.AttuneClient;
-import dev.attune.client.config.Config;
+import dev.attune.e2e.clients.ClientProgram;
 import dev.attune.harness.junit.RunScope;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.harness.process.ProcessLauncher;
+import dev.attune.harness.process.ProcessResult;
+import dev.attune.harness.process.RunningProcess;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.config.InstanceSpec;
+import dev.attune.services.cluster.DataFormat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -33,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Upgrades and downgrades a cluster of each of the {@link EarlierVersions} under load. */
+/** Upgrades a cluster of the {@link LastRelease} under load, while that release's SDK, starter, agent and CLI use it. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class UpgradeIT {
     private static final Duration READY = Duration.ofMinutes(2);
@@ -49,22 +51,19 @@ class UpgradeIT {
         cluster.close();
     }
 
-    static Stream<Arguments> versionsAndEngines() {
-        List<Path> libs = EarlierVersions.listLibraries();
-        // The engines take turns. In the long run, the latest release gets both.
-        return IntStream.range(0, libs.size() + RunScope.choose(0, 1))
-                .mapToObj(i -> Arguments.of(libs.get(Math.min(i, libs.size() - 1)), i % 2 == 0 ? "raft" : "paxos"));
+    static Stream<Arguments> enginesAndLevels() {
+        return Stream.of(Arguments.of("raft", 1), Arguments.of("paxos", 6)).limit(RunScope.choose(1, 2));
     }
 
     @ParameterizedTest
-    @MethodSource("versionsAndEngines")
-    @DisplayName(
-            "O1: nodes change to this release one after another, and back, while the cluster serves and loses nothing")
-    void nodes_are_replaced_by_those_of_another_release(Path earlier, String engine) throws Exception {
-        assertThat(earlier).as("an entry of ATTUNE_EARLIER").isDirectoryContaining("glob:**/attune-server-*.jar");
+    @MethodSource("enginesAndLevels")
+    @DisplayName("O1: nodes change to this release one after another, while the cluster serves and loses nothing")
+    void nodesOfTheLastRelease_areReplacedOneByOne(String engine, int level) throws Exception {
         cluster = ServerCluster.prepare(3, directory, engine);
-        for (ServerProcess each : cluster.servers()) each.useRelease(earlier);
+        for (ServerProcess each : cluster.servers()) each.useRelease(LastRelease.findLibraries());
         cluster.start();
+        cluster.rest().call("PUT", "/api/v1/cluster/level", "{\"level\": " + level + "}");
+        List<String> earlierRoutes = listRoutes();
         try (AttuneClient client = AttuneClient.builder()
                         .endpoints(cluster.endpoints())
                         .token(cluster.token())
@@ -72,33 +71,109 @@ class UpgradeIT {
                         .build();
                 Writer writer = new Writer(client)) {
             publish(client, 0);
-            Config config = client.config(InstanceSpec.of("orders-1", "prod", "orders"));
-            int step = 0;
-            for (Path release : new Path[] {null, earlier})
+            try (ClientProgram application = startEarlierApplication();
+                    RunningProcess agent = prepareEarlierCli("agent", "prod/orders", "--dir", "agent")
+                            .start()) {
+                int limit = 0;
+                awaitLimit(application, limit);
                 for (ServerProcess each : cluster.servers()) {
                     each.stop();
                     writer.awaitMore();
-                    each.useRelease(release);
+                    each.useRelease(null);
                     each.start();
                     each.awaitReady(READY);
                     writer.awaitMore();
-                    int published = ++step;
-                    publish(client, published);
-                    await().atMost(READY).until(() -> config.getInt("limit", -1) == published);
-                    for (ServerProcess asked : cluster.servers()) awaitListed(asked, published + 1);
+
+                    publish(client, ++limit);
+                    awaitLimit(application, limit);
+                    for (ServerProcess asked : cluster.servers()) awaitListed(asked, limit + 1);
                     writer.whilePaused(this::agree);
-                    // The earlier CLI and SDK against the first and the last node that was upgraded.
-                    if (published == 1 || published == 3)
-                        assertThat(readByTheEarlierCommand(earlier, each)).isEqualTo("LIMIT=" + published);
                 }
+                assertThat(prepareEarlierCli("set", "prod/orders/limits.properties", "limit", "4")
+                                .runOrFail())
+                        .contains("released");
+                awaitLimit(application, 4);
+                assertThat(agent.isAlive()).isTrue();
+            }
             writer.end();
             for (int i = 0; i < writer.written(); i++)
                 assertThat(client.kv().get(Writer.key(i)).get(20, TimeUnit.SECONDS))
                         .as("write %d", i)
                         .isPresent();
         }
-        for (ServerProcess each : cluster.servers())
+        checkEarlierCliIsStrict();
+        checkNotes(level);
+        earlierRoutes.removeAll(listRoutes());
+        assertThat(LastRelease.readLaterChanges())
+                .as("the steps for removed routes")
+                .contains(earlierRoutes);
+        for (ServerProcess each : cluster.servers()) {
             assertThat(Files.readString(each.log())).as(each.id()).doesNotContain("event=fatal", "event=state-differs");
+            assertThat(each.dataDirectory().resolve("identity.properties"))
+                    .content()
+                    .contains("format " + DataFormat.CURRENT);
+        }
+    }
+
+    /** That CLI passes most warnings if it cannot read level 6. */
+    private void checkEarlierCliIsStrict() throws Exception {
+        Path source = Files.createDirectory(directory.resolve("source"));
+        Files.writeString(source.resolve("app.properties"), "password={cipher}0a1b2c\n");
+        ProcessResult result = prepareEarlierCli(
+                        "apply prod/billing source --dry-run --fail-on-warning --accept-warning no-vote".split(" "))
+                .run();
+        assertThat(result.code()).as(result.text()).isNotZero();
+        assertThat(result.text()).contains("{cipher}");
+    }
+
+    private void checkNotes(int level) throws Exception {
+        InProcessCli cli = new InProcessCli(directory, cluster.endpoints().get(0), cluster.token());
+        assertThat(cli.run("", "cluster", "doctor").text().contains("compatibility level " + level))
+                .isEqualTo(level < 6);
+        cli.ok("", "cluster", "accept-upgrade");
+        await().atMost(READY)
+                .untilAsserted(() ->
+                        assertThat(cli.run("", "cluster", "doctor").text()).contains("The cluster is healthy"));
+    }
+
+    private List<String> listRoutes() throws Exception {
+        List<String> routes = new ArrayList<>();
+        for (var path :
+                cluster.rest().json("GET", "/openapi.json", "").path("paths").properties())
+            for (var method : path.getValue().properties())
+                routes.add("`" + method.getKey().toUpperCase(Locale.ROOT) + " "
+                        + path.getKey().replace("/api/v1/", "") + "`");
+        assertThat(routes).isNotEmpty();
+        return routes;
+    }
+
+    private ProcessLauncher prepareEarlierCli(String... arguments) throws Exception {
+        return LastRelease.prepareCli(arguments)
+                .in(directory)
+                .environment("HOME", directory.toString())
+                .environment("ATTUNE_ENDPOINTS", String.join(",", cluster.endpoints()))
+                .environment("ATTUNE_TOKEN", cluster.token());
+    }
+
+    private ClientProgram startEarlierApplication() throws Exception {
+        return ClientProgram.start(
+                directory,
+                "ReleasedStarterProgram.java",
+                LastRelease.findLibraries().resolveSibling("examples/orders") + "/*",
+                List.of(),
+                "--attune.endpoints=" + String.join(",", cluster.endpoints()),
+                "--attune.environment=prod",
+                "--attune.token=" + cluster.token());
+    }
+
+    /** Waits until the application and the agent have this value. */
+    private void awaitLimit(ClientProgram application, int limit) {
+        await().atMost(READY).until(() -> {
+            application.say("limit");
+            return application.line("value: ", READY).equals("value: " + limit);
+        });
+        await().atMost(READY).untilAsserted(() -> assertThat(directory.resolve("agent/limits.properties"))
+                .hasContent("limit=" + limit));
     }
 
     /** Every node lists the instance, whichever version holds its connection. */
@@ -108,15 +183,6 @@ class UpgradeIT {
                         .findValues("release"))
                 .extracting(JsonNode::asLong)
                 .contains(release));
-    }
-
-    /** A program of the earlier release, with the SDK of that one. */
-    private String readByTheEarlierCommand(Path lib, ServerProcess node) throws Exception {
-        return ProcessLauncher.java(ProcessLauncher.FAST_START, lib + "/*", "dev.attune.cli.AttuneCli")
-                .arguments("env", "--env=prod", "--app=orders")
-                .environment(Map.of("ATTUNE_ENDPOINTS", node.address(), "ATTUNE_TOKEN", cluster.token()))
-                .runOrFail()
-                .replaceAll("export |['\"\n]", "");
     }
 
     private static void publish(AttuneClient client, int limit) throws Exception {

@@ -114,7 +114,7 @@ final class ManualNamesTest {
         assertThat(unknown).isEmpty();
     }
 
-    private static boolean isUnderstood(String line) {
+    static boolean isUnderstood(String line) {
         CommandLine command = COMMANDS;
         String[] words = line.replaceAll("'[^']*'|\"[^\"]*\"", "TEXT").split("\\s+", -1);
         // Programs with options of their own.

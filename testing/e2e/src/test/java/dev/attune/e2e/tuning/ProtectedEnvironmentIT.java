@@ -7,11 +7,10 @@ import dev.attune.api.rollouts.IntentAdvice;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.BoundRecord;
 import dev.attune.client.config.Config;
-import dev.attune.e2e.cluster.EarlierVersions;
 import dev.attune.e2e.cluster.InProcessCli;
+import dev.attune.e2e.cluster.LastRelease;
 import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.node.ServerCluster;
-import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.ProcessResult;
 import dev.attune.harness.process.RunningProcess;
 import dev.attune.model.config.InstanceSpec;
@@ -149,12 +148,7 @@ final class ProtectedEnvironmentIT {
     }
 
     private RunningProcess startReleasedCli(Path directory, int number, String... arguments) throws Exception {
-        List<Path> released = EarlierVersions.listLibraries();
-        return ProcessLauncher.java(
-                        ProcessLauncher.FAST_START,
-                        released.get(released.size() - 1) + "/*",
-                        "dev.attune.cli.AttuneCli")
-                .arguments(arguments)
+        return LastRelease.prepareCli(arguments)
                 .environment("ATTUNE_ENDPOINTS", cluster.endpoints().get(number % 3))
                 .environment("ATTUNE_TOKEN", cluster.token())
                 .environment("HOME", directory.toString())

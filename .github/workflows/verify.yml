@@ -41,6 +41,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # A test reads the last release's manual.
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

@@ -33,6 +33,7 @@ public final class UnfinishedWork {
         this.cli = cli;
     }
 
+    /** Leaves the work. Call it with the CLI of a release, to record its directory. */
     void create() throws IOException {
         writeSource(5);
         ok(APPLY);

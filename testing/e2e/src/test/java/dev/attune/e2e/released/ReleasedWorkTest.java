@@ -7,9 +7,12 @@ import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.e2e.cluster.UnfinishedWork;
 import dev.attune.harness.process.FileTrees;
 import dev.attune.server.datadir.DataDirectory;
+import dev.attune.server.datadir.PrivateFile;
 import dev.attune.server.node.AttuneNode;
+import dev.attune.server.node.Restore;
 import dev.attune.server.options.Engine;
 import dev.attune.server.options.NodeOptions;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -69,6 +72,45 @@ final class ReleasedWorkTest {
             cli.ok("", "environment", "protect", "safe");
             new UnfinishedWork(cli).finish();
         }
+    }
+
+    /** In {@code safe}, one write has passed its canary, and the next was stopped on it. */
+    @ParameterizedTest(name = "{0}, restored from its backup: {1}")
+    @CsvSource({"RAFT, false", "RAFT, true", "PAXOS, false", "PAXOS, true"})
+    void dataOfTheLastRelease_continuesWithoutAMigration(Engine engine, boolean restores) throws Exception {
+
+        NodeOptions options = NodeOptions.single(new MemberId("n1"), directory.resolve("data"), 0, 0)
+                .withEngine(engine);
+        unpack("4c0f4bf16-" + engine + ".zip", directory, options, restores);
+        try (AttuneNode node = AttuneNode.start(options, cause -> {})) {
+            InProcessCli cli = connect(node, "token");
+
+            assertThat(cli.ok("", "history", "safe", "--since", "100000h"))
+                    .contains("banner: welcome -> hello", "stopped on the canary");
+            assertThat(cli.ok("", "get", "safe/orders/app.properties")).isEqualTo("status=200\nbanner=hello\n");
+            Path source = Files.createDirectory(directory.resolve("safe"));
+            Files.writeString(source.resolve("app.properties"), "status=500\nbanner=hello\n");
+            assertThat(cli.refused("", "apply", "safe/orders", "safe")).contains("the stopped value of status");
+            assertThat(cli.ok("", "get", "prod/shop/db.properties", "password", "--reveal"))
+                    .contains("first");
+            assertThat(cli.run("", "cluster", "doctor").text()).doesNotContain("accept-upgrade");
+
+            // A restore pauses the queue.
+            if (restores) cli.ok("", "rollout", "resume", "work", "3");
+            new UnfinishedWork(cli).finish();
+        }
+    }
+
+    /** Unpacks a directory that has a backup too. With {@code restores}, that replaces the data. */
+    static void unpack(String name, Path directory, NodeOptions options, boolean restores) throws IOException {
+        FileTrees.unzip(ReleasedWorkTest.class, name, directory);
+        Path keys = options.dataDirectory().resolve("secret-keys");
+        String lines = Files.readString(keys);
+        if (restores) {
+            FileTrees.delete(options.dataDirectory());
+            Restore.into(options, directory.resolve("backup"));
+        }
+        PrivateFile.write(keys, lines);
     }
 
     private AttuneNode start(String commit, Engine engine, boolean replaysLog) throws Exception {

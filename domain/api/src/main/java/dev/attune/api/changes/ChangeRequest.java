@@ -26,7 +26,7 @@ public record ChangeRequest(
         this(message, edits, null, null, null, null);
     }
 
-    /** Returns a copy with this intent. A request without one omits the field, which earlier versions refuse. */
+    /** Returns a copy with this intent. */
     public ChangeRequest withIntent(boolean declared) {
         return new ChangeRequest(message, edits, rollout, releaseAt, reviewers, declared ? true : null);
     }
@@ -81,8 +81,8 @@ public record ChangeRequest(
                     application, cluster, file, base, text, base64, plaintext, canary, rollback, restores, keys);
         }
 
-        /** @param release null for a server that may not know the field */
-        public Edit asRollback(@Nullable Long release) {
+        /** Returns this edit as a rollback to a release. */
+        public Edit asRollback(long release) {
             return new Edit(application, cluster, file, base, text, base64, plaintext, canary, true, release);
         }
     }

@@ -20,7 +20,7 @@ public record Finding(Severity severity, String code, String subject, String wha
     /** The code of a node that belongs to another cluster, and tries to connect to this one. */
     public static final String FOREIGN_NODE = "foreign-node";
 
-    /** Returns whether problems with this code leave the doctor's exit code alone at every compatibility level. */
+    /** Returns whether problems with this code leave the doctor's exit code alone. */
     public static boolean neverFailsDoctor(String code) {
         return code.equals(HARM) || code.equals(SECRET_DENIED) || code.equals(FOREIGN_NODE);
     }

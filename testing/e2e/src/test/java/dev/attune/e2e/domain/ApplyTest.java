@@ -39,15 +39,15 @@ final class ApplyTest extends SharedNodeFixture {
             write("large/orders/default/f" + i + ".yaml", "attune.import: zshared/db.yaml\n");
         write("large/orders/default/z.yaml", "attune.import: zshared/bd.yaml\n");
 
-        assertThat(exits(2, "import-env large large"))
-                .contains("z.yaml", "bd.yaml")
-                .doesNotContain("f519");
+        assertThat(exits(2, "apply large large"))
+                .contains("z.yaml", "bd.yaml", "1 invalid")
+                .doesNotContain("default/f519");
         assertThat(ok("list")).doesNotContain("large");
 
         remove("large/orders/default/z.yaml");
         assertThat(ok("apply large large --no-diff")).contains("zshared/db.yaml becomes public", "Released as change");
 
-        ok("settings env large --approvals 1");
+        ok("environment settings large --approvals 1");
         for (int i = 100; i < 520; i++) write("large/orders/default/f" + i + ".yaml", "k" + i + ": 2\n");
         InProcessCli author = node.as("large-author", "publisher");
         ok(author, "apply large large --strategy atomic");
@@ -62,7 +62,7 @@ final class ApplyTest extends SharedNodeFixture {
                     .contains(" released", "Released as change " + id);
             assertThat(instance.getInt("k100", 0) + instance.getInt("k519", 0)).isEqualTo(4);
         }
-        ok("settings env large-copy --approvals 1");
+        ok("environment settings large-copy --approvals 1");
         ok(author, "promote large large-copy --yes");
         String promotion = changes("large-copy", "REVIEW").get(0);
         // The administrator wrote one of the promoted releases.
@@ -89,7 +89,7 @@ final class ApplyTest extends SharedNodeFixture {
         put("order-from/a/b.yaml", "url: x-${a/z.yaml#host}\n");
         put("order-to/a/z.yaml", "host: old\n");
         ok("promote order-from order-to --yes");
-        assertThat(ok("effective order-to/a")).contains("x-new");
+        assertThat(ok("application effective order-to/a")).contains("x-new");
     }
 
     @Test
@@ -114,7 +114,7 @@ final class ApplyTest extends SharedNodeFixture {
         write("typed/a/default/app.yaml", "sise: 1\n");
 
         assertThat(exits(2, "apply typed")).contains("nothing was applied", "app.yaml", "size");
-        assertThat(ok("settings file typed/a/app.yaml")).doesNotContain("s.schema.json");
+        assertThat(ok("file settings typed/a/app.yaml")).doesNotContain("s.schema.json");
 
         write("typed/a/default/app.yaml", "size: 1\n");
         assertThat(ok("apply typed")).contains("Released as change");
@@ -142,7 +142,7 @@ final class ApplyTest extends SharedNodeFixture {
         write("team/prune/a/default/other.yaml", "a: 1\n");
         ok("apply prune prune");
         ok("apply prune team/prune --prune");
-        ok("delete prune/a/gone.yaml");
+        ok("file delete prune/a/gone.yaml");
         for (String name : List.of("adopted", "imported", "gone")) remove("prune/a/default/" + name + ".yaml");
 
         assertThat(ok("apply prune prune")).contains("adopted.yaml is kept", "--prune");
@@ -171,7 +171,7 @@ final class ApplyTest extends SharedNodeFixture {
         assertThat(ok(pipeline, "apply secret secret"))
                 .contains("+two=•••••• (new secret)")
                 .doesNotContain("+one", "hunter");
-        assertThat(ok("effective secret/a --reveal")).contains("hunter1", "hunter4");
+        assertThat(ok("application effective secret/a --reveal")).contains("hunter1", "hunter4");
 
         ok("set secret/a/db.properties one guessed");
         write("secret/a/default/db.properties", "one={secret}guessed\ntwo={secret}hunter4\n");
@@ -249,13 +249,13 @@ final class ApplyTest extends SharedNodeFixture {
                 """
                 {"files": [{"application": "a", "file": "app.yaml", "owner": "ada"}]}""");
         InProcessCli author = node.as("freezer", "publisher");
-        ok("settings env thawed --approvals 1");
+        ok("environment settings thawed --approvals 1");
         ok(author, "apply thawed thawed");
-        assertThat(ok("settings file thawed/a/app.yaml")).doesNotContain("ada");
+        assertThat(ok("file settings thawed/a/app.yaml")).doesNotContain("ada");
 
         ok("change approve thawed " + changes("thawed", "REVIEW").get(0));
         ok(author, "apply thawed thawed");
-        assertThat(ok("settings file thawed/a/app.yaml")).contains("ada");
+        assertThat(ok("file settings thawed/a/app.yaml")).contains("ada");
     }
 
     @Test
@@ -263,7 +263,7 @@ final class ApplyTest extends SharedNodeFixture {
         InProcessCli author = node.as("settler", "publisher");
         write("gated/a/default/db.yaml", "url: x\n");
         ok(author, "apply gated gated");
-        ok("settings env gated --approvals 1");
+        ok("environment settings gated --approvals 1");
         write("gated/b/default/app.yaml", "attune.import: a/db.yaml\n");
         write("gated/b/default/t.yaml", "a: {{ b }}\n");
         String manifest =
@@ -275,7 +275,7 @@ final class ApplyTest extends SharedNodeFixture {
         ok(author, "apply gated gated");
         String first = changes("gated", "REVIEW").get(0);
         assertThat(ok("apply gated gated")).contains(first + " waits for approval");
-        assertThat(ok("settings file gated/a/db.yaml")).doesNotContain("true");
+        assertThat(ok("file settings gated/a/db.yaml")).doesNotContain("true");
         assertThat(ok("change show gated " + first)).contains("db.yaml: public: false -> true", "-> \"text\"");
         ok("change approve gated " + first);
         ok(author, "apply gated gated --wait");
@@ -285,11 +285,11 @@ final class ApplyTest extends SharedNodeFixture {
         ok(author, "apply gated gated");
         String second = changes("gated", "REVIEW").get(0);
         ok("change approve gated " + second);
-        ok("settings file gated/b/t.yaml --owner somebody");
+        ok("file settings gated/b/t.yaml --owner somebody");
         assertThat(exits(4, "change release gated " + second)).contains("were modified after the change");
-        ok("settings file gated/b/t.yaml --owner=");
+        ok("file settings gated/b/t.yaml --owner=");
         ok(author, "apply gated gated --wait");
-        assertThat(ok("settings file gated/b/t.yaml")).contains("true");
+        assertThat(ok("file settings gated/b/t.yaml")).contains("true");
     }
 
     @Test
@@ -297,17 +297,17 @@ final class ApplyTest extends SharedNodeFixture {
         InProcessCli author = node.as("tagger", "publisher");
         write("tagged/a/default/g.yaml", "v: 1\n");
         ok(author, "apply tagged tagged");
-        ok("settings env tagged --approvals 1");
+        ok("environment settings tagged --approvals 1");
         write(
                 "tagged/attune.json",
                 """
             {"files": [{"application": "a", "file": "g.yaml", "tags": ["nacos.dataId=g"]}]}""");
 
         ok(author, "apply tagged tagged");
-        assertThat(ok("settings file tagged/a/g.yaml")).doesNotContain("nacos.dataId");
+        assertThat(ok("file settings tagged/a/g.yaml")).doesNotContain("nacos.dataId");
         ok("change approve tagged " + changes("tagged", "REVIEW").get(0));
         ok(author, "apply tagged tagged");
-        assertThat(ok("settings file tagged/a/g.yaml")).contains("nacos.dataId=g");
+        assertThat(ok("file settings tagged/a/g.yaml")).contains("nacos.dataId=g");
     }
 
     @Test
@@ -315,7 +315,7 @@ final class ApplyTest extends SharedNodeFixture {
         InProcessCli author = node.as("author", "publisher");
         write("review/a/default/old.yaml", "a: 1\n");
         ok(author, "apply review review");
-        ok("settings env review --approvals 1");
+        ok("environment settings review --approvals 1");
         remove("review/a/default/old.yaml");
         write("review/a/default/db.properties", "password={secret}first\n");
 
@@ -328,7 +328,9 @@ final class ApplyTest extends SharedNodeFixture {
         assertThat(changes("review", "REVIEW")).hasSize(1);
         ok("change approve review " + changes("review", "REVIEW").get(0));
         assertThat(ok(author, "apply review review --prune")).contains("Released as change");
-        assertThat(ok("effective review/a --reveal")).contains("second").doesNotContain("old.yaml");
+        assertThat(ok("application effective review/a --reveal"))
+                .contains("second")
+                .doesNotContain("old.yaml");
         ok(author, "apply review review --prune --check");
     }
 

@@ -214,7 +214,7 @@ final class TuneControlCommands {
     @Command(
             description = {
                 "Switch automatic tuning off.",
-                "From compatibility level 3, tuned keys return to their declared values, but flags stay off."
+                "Tuned keys return to their declared values, but flags stay off."
             })
     static final class SetSwitch extends BaseCommand {
         @CommandLine.Mixin

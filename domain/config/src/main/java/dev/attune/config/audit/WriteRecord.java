@@ -27,6 +27,9 @@ public record WriteRecord(
         @Nullable List<Edit> files) {
     public static final int FILES_MAX = 100;
 
+    /** The author of the automatic undo. No user or token can have a name with a colon. */
+    public static final String UNDO_AUTHOR = "attune:bake-time";
+
     public WriteRecord withoutFiles() {
         return new WriteRecord(environment, timeMillis, message, change, rollout, awaited, null);
     }

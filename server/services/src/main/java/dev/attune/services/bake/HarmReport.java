@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.util.StdConverter;
 import dev.attune.api.ApiValues;
 import dev.attune.api.overview.HarmList;
 import dev.attune.api.rollouts.IntentAdvice;
+import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
 import dev.attune.health.bake.Harm;
@@ -15,7 +16,6 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.SystemKeys;
-import dev.attune.services.pipeline.OwnStops;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -165,7 +165,7 @@ public record HarmReport(
         if (suspect.mayBeIntended && !suspect.undoneBy.isEmpty())
             return Optional.of(IntentAdvice.repeatWrite(environment, suspect.write));
         return Optional.of(IntentAdvice.retestWrite(environment, suspect.write))
-                .filter(any -> suspect.undoneBy.equals(OwnStops.UNDO_AUTHOR) && suspect.undoable);
+                .filter(any -> suspect.undoneBy.equals(WriteRecord.UNDO_AUTHOR) && suspect.undoable);
     }
 
     private Optional<String> adviseUndo() {

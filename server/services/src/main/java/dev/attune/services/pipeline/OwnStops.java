@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The stopped edits for which Attune is responsible, and no person. An {@link Intent} lifts them. Blocks. */
 public final class OwnStops {
-    /** The author of the automatic undo. No user or token can have a name with a colon. */
-    public static final String UNDO_AUTHOR = "attune:bake-time";
 
     private OwnStops() {}
 

@@ -2,6 +2,7 @@ package dev.attune.services.pipeline;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.api.rollouts.IntentAdvice;
+import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.format.Document;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.record.Records;
@@ -94,7 +95,7 @@ public record StoppedWrite(
     /** An undo, and a record of an earlier version, have only their origin. */
     Stopper findStopper() {
         if (stopper != null) return stopper;
-        if (kind == Kind.UNDO && origin.startsWith("by " + OwnStops.UNDO_AUTHOR)) return Stopper.ATTUNE;
+        if (kind == Kind.UNDO && origin.startsWith("by " + WriteRecord.UNDO_AUTHOR)) return Stopper.ATTUNE;
         return kind == Kind.ROLLOUT && BY_STAGE.matcher(origin).lookingAt() ? Stopper.STAGE : Stopper.PERSON;
     }
 

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /** Undoes a write or a tuning step after which an application is clearly worse, as a person would, and only if nothing speaks against it. Thread-safe; blocks. */
 final class AutomaticUndo {
-    static final String AUTHOR = OwnStops.UNDO_AUTHOR;
+    static final String AUTHOR = WriteRecord.UNDO_AUTHOR;
 
     private static final Logger LOG = LoggerFactory.getLogger(AutomaticUndo.class);
     private static final Principal CALLER = new Principal(AUTHOR, Optional.of(Role.ADMIN), "");

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The allowed dependencies between modules. A module is named by its package below {@code dev.attune}. */
@@ -149,12 +150,32 @@ class ModulesTest {
     static final ArchRule packages_have_no_cycles =
             slices().matching("dev.attune.(**)").should().beFreeOfCycles();
 
+    /** A class file does not name the class of a constant that the compiler has inlined, but the imports of its source do. */
+    @ArchTest
+    static void imports_in_the_sources_follow_the_same_rules(JavaClasses unused) throws IOException {
+        Map<String, Set<String>> imports = new HashMap<>();
+        for (ModuleRow row : moduleTable())
+            if (!row.module().isEmpty())
+                for (Path file : listSources(row)) {
+                    String source = Files.readString(file);
+                    for (String own : findAll("(?m)^package (\\S+);", source)) {
+                        Set<String> used = imports.computeIfAbsent(own, none -> new HashSet<>());
+                        used.addAll(findAll("(?m)^import (?:static )?(dev\\.attune[a-z0-9.]*)\\.[A-Z]", source));
+                        used.remove(own);
+                    }
+                }
+        assertThat(imports).isNotEmpty();
+        imports.forEach(
+                (own, used) -> assertThat(used).as(own).noneMatch(other -> isForbidden(module(own), module(other))));
+        assertThat(selectCycles(imports)).isEmpty();
+    }
+
     @ArchTest
     static void modules_depend_only_on_what_the_design_allows(JavaClasses classes) {
         MAY_USE.forEach((module, allowed) -> noClasses()
                 .that(in(Set.of(module)))
                 .should()
-                .dependOnClassesThat(outside(module, allowed))
+                .dependOnClassesThat(outside(module))
                 .because("module " + module + " may depend on " + allowed + " only")
                 .allowEmptyShould(true)
                 .check(classes));
@@ -204,28 +225,25 @@ class ModulesTest {
             for (String other : allowed) folders.add(folderOf.get(other));
             folders.remove(folderOf.get(module));
         });
-        // Removes the folders that import no remaining folder. Only cycles and their dependents are left.
-        for (int round = imports.size(); round > 0; round--) {
-            Set<String> remaining = Set.copyOf(imports.keySet());
-            imports.values().removeIf(folders -> folders.stream().noneMatch(remaining::contains));
-        }
+        assertThat(selectCycles(imports)).isEmpty();
+    }
 
-        assertThat(imports).isEmpty();
+    /** Returns the names that are in a cycle, or between two. */
+    private static Set<String> selectCycles(Map<String, Set<String>> imports) {
+        Map<String, Set<String>> left = new HashMap<>(imports);
+        for (int round = left.size(); round > 0; round--) {
+            Set<String> names = Set.copyOf(left.keySet());
+            left.values().removeIf(used -> used.stream().noneMatch(names::contains));
+            left.keySet().retainAll(left.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
+        }
+        return left.keySet();
     }
 
     @ArchTest
     static void main_classes_have_unique_simple_names(JavaClasses unused) throws IOException {
         List<String> names = new ArrayList<>();
-        for (ModuleRow row : moduleTable()) {
-            Path sources = root().resolve(row.folder()).resolve("src/main/java");
-            if (!Files.isDirectory(sources)) continue;
-            try (Stream<Path> files = Files.walk(sources)) {
-                files.map(file -> file.getFileName().toString())
-                        .filter(name -> name.matches("\\w+\\.java"))
-                        .forEach(names::add);
-            }
-        }
-
+        for (ModuleRow row : moduleTable())
+            for (Path file : listSources(row)) names.add(file.getFileName().toString());
         Set<String> seen = new HashSet<>();
         assertThat(names).isNotEmpty();
         assertThat(names.stream().filter(name -> !seen.add(name)).toList())
@@ -246,6 +264,15 @@ class ModulesTest {
         return rows;
     }
 
+    private static List<Path> listSources(ModuleRow row) throws IOException {
+        Path sources = root().resolve(row.folder()).resolve("src/main/java");
+        if (!Files.isDirectory(sources)) return List.of();
+        try (Stream<Path> files = Files.walk(sources)) {
+            return files.filter(file -> file.getFileName().toString().matches("\\w+\\.java"))
+                    .toList();
+        }
+    }
+
     private static List<String> findAll(String regex, String text) {
         return Pattern.compile(regex)
                 .matcher(text)
@@ -262,19 +289,24 @@ class ModulesTest {
     }
 
     private static DescribedPredicate<JavaClass> in(Set<String> modules) {
-        return DescribedPredicate.describe("in " + modules, type -> modules.contains(module(type)));
+        return DescribedPredicate.describe("in " + modules, type -> modules.contains(module(type.getPackageName())));
     }
 
-    private static DescribedPredicate<JavaClass> outside(String module, Set<String> allowed) {
-        return DescribedPredicate.describe("of a module other than " + allowed, type -> {
-            String other = module(type);
-            return !other.isEmpty() && !other.equals(module) && !allowed.contains(other);
-        });
+    private static DescribedPredicate<JavaClass> outside(String module) {
+        return DescribedPredicate.describe(
+                "of a module other than " + MAY_USE.get(module),
+                type -> isForbidden(module, module(type.getPackageName())));
     }
 
-    /** The module of a class of ours, else the empty string. */
-    private static String module(JavaClass type) {
-        String name = type.getPackageName() + ".";
+    private static boolean isForbidden(String module, String other) {
+        return !other.isEmpty()
+                && !other.equals(module)
+                && !MAY_USE.getOrDefault(module, Set.of()).contains(other);
+    }
+
+    /** Returns the module of a package of ours, else the empty string. */
+    private static String module(String packageName) {
+        String name = packageName + ".";
         for (String module : MODULES) if (name.startsWith("dev.attune." + module + ".")) return module;
         return "";
     }

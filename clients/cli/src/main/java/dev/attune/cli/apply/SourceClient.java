@@ -43,7 +43,6 @@ public final class SourceClient {
     private final String name;
     private final ApiPath path;
     private boolean intended;
-    private boolean mayRepeat;
 
     public SourceClient(ApiClient client, String environment, String name) {
         this.client = client;
@@ -66,14 +65,9 @@ public final class SourceClient {
         intended = true;
     }
 
-    /** Lets the files repeat what a canary has stopped, as the strategy {@code checked} does. */
-    public void allowRepetition() {
-        mayRepeat = true;
-    }
-
     /** Returns the path of a step that checks the files. */
     private ApiPath resolveStep(String step) {
-        return path.resolve(step).flag("intended", intended).query("strategy", mayRepeat ? "checked" : null);
+        return path.resolve(step).flag("intended", intended);
     }
 
     public ApiClient client() {

@@ -10,12 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param emergencies the paths of the environment's files with an emergency release, a rollback or a stopped rollout
  *     that their source has not caught up with
  * @param commit null if the source has applied no commit
- * @param stoppedByCanary true if a canary has stopped an edit in the environment; otherwise null. The last release's CLI reads this
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SourceState(
         List<ManagedPath> files,
         List<String> changes,
         @Nullable List<String> emergencies,
-        @Nullable AppliedCommit commit,
-        @Nullable Boolean stoppedByCanary) {}
+        @Nullable AppliedCommit commit) {}

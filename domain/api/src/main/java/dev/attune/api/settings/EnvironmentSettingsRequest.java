@@ -28,7 +28,10 @@ public record EnvironmentSettingsRequest(
                 @Nullable Boolean bakeUndo,
         @JsonPropertyDescription(
                         "Whether writes go through a canary, and their bake time undoes harm. Absent to keep it.")
-                @Nullable Boolean protect) {
+                @Nullable Boolean protect,
+        @JsonPropertyDescription(
+                        "The patterns of the keys that need no test in a protected environment, by application, or * for all applications. Absent to keep them.")
+                @Nullable Map<String, List<String>> untestedKeys) {
     /** A freeze window. Both times are required. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Freeze(@Nullable String from, @Nullable String to, @Nullable String reason) {}

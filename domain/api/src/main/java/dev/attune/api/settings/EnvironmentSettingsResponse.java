@@ -27,7 +27,10 @@ public record EnvironmentSettingsResponse(
                 @Nullable Boolean bakeUndo,
         @JsonPropertyDescription(
                         "True if writes go through a canary, and their bake time undoes harm; otherwise absent.")
-                @Nullable Boolean protect) {
+                @Nullable Boolean protect,
+        @JsonPropertyDescription(
+                        "The patterns of the keys that need no test in a protected environment, by application, or * for all applications.")
+                @Nullable Map<String, List<String>> untestedKeys) {
     /** A freeze window. */
     public record Freeze(String from, String to, String reason) {}
 

@@ -146,7 +146,22 @@ public record EnvironmentSettings(
                 approvals, freezes, keepReleases, keepDays, tuning, restart, delivery, emergencyPolicies, next, bake);
     }
 
-    /** Returns these settings without the approvals and emergency policies of an application. */
+    /** Returns these settings with another list of the keys of one application that need no test. */
+    public EnvironmentSettings withUntestedKeys(String application, List<String> patterns) {
+        return new EnvironmentSettings(
+                approvals,
+                freezes,
+                keepReleases,
+                keepDays,
+                tuning,
+                restart,
+                delivery.withUntestedKeys(application, patterns),
+                emergencyPolicies,
+                applicationApprovals,
+                bake);
+    }
+
+    /** Returns these settings without the approvals, untested keys and emergency policies of an application. */
     public EnvironmentSettings withoutApplication(String application) {
         Map<String, Integer> next = new TreeMap<>(applicationApprovals);
         next.remove(application);
@@ -154,7 +169,8 @@ public record EnvironmentSettings(
                 .filter(each -> !each.startsWith(application + "/"))
                 .toList();
         return new EnvironmentSettings(
-                approvals, freezes, keepReleases, keepDays, tuning, restart, delivery, policies, next, bake);
+                        approvals, freezes, keepReleases, keepDays, tuning, restart, delivery, policies, next, bake)
+                .withUntestedKeys(application, List.of());
     }
 
     /** Describes the approvals, the protection, the bake time and the present or future freezes that these settings have and the next ones lack. */
@@ -171,6 +187,13 @@ public record EnvironmentSettings(
         if (bakeOrDefault().seconds() > 0 && next.bakeOrDefault().seconds() == 0) relaxed.add("bake time turned off");
         if (delivery.protect() && !next.delivery.protect()) relaxed.add("protection turned off");
         else if (undoesHarm() && !next.undoesHarm()) relaxed.add("automatic undo turned off");
+        next.delivery.untestedKeys().forEach((application, patterns) -> {
+            List<String> added = new ArrayList<>(patterns);
+            added.removeAll(delivery.findUntestedKeys(application).patterns());
+            if (delivery.protect() && !added.isEmpty())
+                relaxed.add("no test for " + String.join(", ", added)
+                        + (application.equals(DeliveryDefaults.ALL_APPLICATIONS) ? "" : " in " + application));
+        });
         for (Freeze each : freezes) {
             long from = Math.max(each.fromMillis, nowMillis);
             if (from < each.toMillis

@@ -38,8 +38,6 @@ import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.DryRuns;
 import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
-import dev.attune.services.pipeline.Intent;
-import dev.attune.services.pipeline.OwnStops;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.PreparedWrite;
 import dev.attune.services.pipeline.WritePipeline;
@@ -136,17 +134,6 @@ final class ChangeReleases {
                 all.append(all.isEmpty() ? "" : "\n").append(note);
         }
         return all.toString();
-    }
-
-    /** Returns whether a draft counts as intended without saying so; see {@link Intent#IF_REPEATED}. */
-    boolean isRepetition(String environment, Change change, List<ChangeService.Text> texts, ReleasePlan plan) {
-        StartRolloutRequest rollout = plan.rollout();
-        if (rollout == null || Intent.of(plan.intended(), rollout.strategy()) != Intent.IF_REPEATED) return false;
-        FileSnapshot.SettingsCache cache = new FileSnapshot.SettingsCache();
-        return transactions.read(ReadLevel.LINEARIZABLE, view -> texts.stream()
-                .anyMatch(each -> OwnStops.repeatsStage(
-                        FileSnapshot.read(view, cache, change.file(environment, each.edit())),
-                        each.edit().delete() ? null : each.text())));
     }
 
     private Batch toBatch(StoredChange held, List<Bytes> texts, String who) {

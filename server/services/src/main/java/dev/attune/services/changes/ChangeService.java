@@ -32,7 +32,6 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.EditResolver;
-import dev.attune.services.pipeline.OwnStops;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.rollouts.RolloutOperations;
@@ -175,7 +174,7 @@ public final class ChangeService {
 
     private Change storeDraft(Principal caller, String environment, Change change, List<Text> texts, ReleasePlan plan) {
         validate(environment, change, texts);
-        Operation planWrite = checkPlan(caller, environment, change, texts, plan);
+        Operation planWrite = checkPlan(caller, environment, change, plan);
         List<Operation> puts = planPuts(environment, change, texts);
         puts.add(planWrite);
         puts.add(audit.record(caller.name(), "change.create", environment + "/" + change.id(), change.message()));
@@ -185,8 +184,7 @@ public final class ChangeService {
     }
 
     /** Validates what an author requests, and returns the operation that stores it. */
-    private Operation checkPlan(
-            Principal author, String environment, Change change, List<Text> texts, ReleasePlan plan) {
+    private Operation checkPlan(Principal author, String environment, Change change, ReleasePlan plan) {
         StartRolloutRequest rollout = plan.rollout();
         if (change.editsCanary() && (rollout != null || change.edits().size() > 1))
             throw FileRequests.invalid("canary: with a rollout or other files (expected: a change of its own)");
@@ -196,9 +194,8 @@ public final class ChangeService {
                     ErrorCode.PERMISSION_DENIED,
                     "A webhook or the override of another rollout needs the release permission.");
         releases.prepare(environment, change, rollout);
-        boolean repeats = releases.isRepetition(environment, change, texts, plan);
-        if (repeats) OwnStops.noteRepetition();
-        return new ReleasePlan(rollout, plan.atMillis(), mayRelease, null, plan.reviewers(), plan.intended() || repeats)
+
+        return new ReleasePlan(rollout, plan.atMillis(), mayRelease, null, plan.reviewers(), plan.intended())
                 .toWrite(environment, change.id());
     }
 
@@ -269,7 +266,7 @@ public final class ChangeService {
         Change next = draft(id, caller, message, held.change().createdMillis(), texts)
                 .withCoauthors(held.change().coauthors());
         validate(environment, next, texts);
-        Operation planWrite = checkPlan(caller, environment, next, texts, plan);
+        Operation planWrite = checkPlan(caller, environment, next, plan);
         List<Operation> puts = planPuts(environment, next, texts);
         puts.add(planWrite);
         for (int i = texts.size(); i < held.change().edits().size(); i++)

@@ -31,8 +31,8 @@ import dev.attune.services.pipeline.IncidentRepair;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.PreparedWrite;
-import dev.attune.services.pipeline.Protection;
 import dev.attune.services.pipeline.ReleaseGate;
+import dev.attune.services.pipeline.RequiredChecks;
 import dev.attune.services.rollouts.RepeatedWrites;
 import dev.attune.services.rollouts.WriteRollouts;
 import dev.attune.services.subscribe.ProposedWrite;
@@ -126,18 +126,18 @@ public final class CheckedDelivery implements InstanceDelivery {
         ReleaseGate.AdmittedPlan plan = order.plan();
         if (!plan.files().get(0).environment().delivery().protect()) return prepare(view, order, null);
         CanaryTurn turn = new CanaryTurn(canaries, view, order);
-        boolean isProtected = order.protection() == Protection.CANARY;
-        if (isProtected || (!order.isUrgent() && Protection.mayQueue(plan) && turn.isBlockedOrQueued()))
+        boolean isProtected = order.checks() == RequiredChecks.CANARY;
+        if (isProtected || (!order.isUrgent() && RequiredChecks.canWait(plan) && turn.isBlockedOrQueued()))
             turn.awaitFiles();
         PreparedWrite write = prepare(view, order, isProtected ? turn : null);
-        return turn.leaveAfter(Protection.setsValues(plan) ? turn.overtake(write) : write);
+        return turn.leaveAfter(plan.setsValues() ? turn.overtake(write) : write);
     }
 
     /** @param canary null unless the write goes through a canary if it can */
     private PreparedWrite prepare(StoreView view, Order order, @Nullable CanaryTurn canary) {
         ReleaseGate.AdmittedPlan plan = order.plan();
         if (!order.isUrgent()) turns.awaitTurn(view, plan);
-        if (canary != null || order.protection() == Protection.REPAIR)
+        if (canary != null || order.checks() == RequiredChecks.INCIDENT)
             rollouts.findTuningStep(view, plan.environment(), plan.listLocks())
                     .ifPresent(step -> turns.displace(view, plan, step));
         if (order.strategy() == WriteStrategy.IMMEDIATE || !plan.allowsVote())
@@ -159,8 +159,9 @@ public final class CheckedDelivery implements InstanceDelivery {
             if (obstacle.isEmpty()) return prepareCanary(ballot);
             RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + obstacle.get());
         }
-        if (order.protection() == Protection.TURNS_OFF)
-            RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + "the write only turns switches off");
+        order.checks()
+                .describeException()
+                .ifPresent(why -> RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + why));
         boolean votesInRollout = order.strategy() == WriteStrategy.ATOMIC || proposal.measure() > PROPOSAL_BYTES_MAX;
         if (votesInRollout && plan.allowsRollout()) {
             view.beforeWaiting();
@@ -222,7 +223,7 @@ public final class CheckedDelivery implements InstanceDelivery {
 
     @Override
     public Optional<Stage> planProtectedStage(StoreView view, ReleaseGate.AdmittedPlan plan, String governed) {
-        if (Protection.classify(plan) != Protection.CANARY) return Optional.empty();
+        if (RequiredChecks.ofStaged(plan) != RequiredChecks.STAGES) return Optional.empty();
         Set<String> others = canaries.applications().listConnected(view, listFiles(plan));
         others.remove(governed);
         if (others.isEmpty()) return Optional.empty();

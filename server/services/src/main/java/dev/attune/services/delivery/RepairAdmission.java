@@ -8,8 +8,8 @@ import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.IncidentRepair;
 import dev.attune.services.pipeline.InstanceDelivery;
-import dev.attune.services.pipeline.Protection;
 import dev.attune.services.pipeline.ReleaseGate;
+import dev.attune.services.pipeline.RequiredChecks;
 import dev.attune.services.rollouts.RecentRollouts;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +26,7 @@ record RepairAdmission(CanaryTurn.Parts queue, Supplier<TrafficSurvey> survey) {
     /** See {@link InstanceDelivery#findRepair}. */
     Optional<IncidentRepair> find(StoreView view, InstanceDelivery.Order order) {
         ReleaseGate.AdmittedPlan plan = order.plan();
-        if (!Protection.mayRepair(order)) return Optional.empty();
+        if (!mayRepair(order)) return Optional.empty();
         CanaryTurn turn = new CanaryTurn(queue, view, order);
         if (turn.hasWaited()) return Optional.empty();
 
@@ -37,11 +37,20 @@ record RepairAdmission(CanaryTurn.Parts queue, Supplier<TrafficSurvey> survey) {
             if (!incident.isOnOneInstance() || !hadCanary(view, plan, application))
                 incidents.put(application, incident.description());
         });
-        return incidents.isEmpty()
-                        || hasCanaryElsewhere(view, plan, users, incidents)
-                        || Protection.repeatsStopped(view, plan)
+        return incidents.isEmpty() || hasCanaryElsewhere(view, plan, users, incidents) || plan.repeatsStopped(view)
                 ? Optional.empty()
                 : Optional.of(new IncidentRepair(incidents));
+    }
+
+    /** Returns whether a write would have to wait for a test, or could. A rollout policy keeps its own stages. */
+    private static boolean mayRepair(InstanceDelivery.Order order) {
+        ReleaseGate.AdmittedPlan plan = order.plan();
+        return order.checks() == RequiredChecks.CANARY
+                || (order.checks() == RequiredChecks.INTENDED
+                        && RequiredChecks.canWait(plan)
+                        && plan.setsValues()
+                        && plan.allowsRollout()
+                        && plan.describePolicy().isEmpty());
     }
 
     private boolean hadCanary(StoreView view, ReleaseGate.AdmittedPlan plan, String application) {

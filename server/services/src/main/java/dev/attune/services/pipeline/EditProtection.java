@@ -30,7 +30,6 @@ public final class EditProtection {
     private final StoppedEdits edits;
     private final Map<Coordinate, EmergencyValues> emergencies;
     private final Intent intent;
-    private boolean repeatsStage;
 
     /**
      * What a source would write.
@@ -81,7 +80,7 @@ public final class EditProtection {
         RepeatedParts repeated = all.retain(each -> !intent.lifts(each.stop()));
         List<String> lifted = new ArrayList<>(all.listNames());
         lifted.removeAll(repeated.listNames());
-        repeatsStage |= all.entries().stream().anyMatch(each -> each.known() && Intent.IF_REPEATED.lifts(each.stop()));
+
         RepeatedParts blocked = repeated.without(overrides);
         // While an emergency value is current, its own refusal says what the source must have.
         blocked.retain(each -> each.stop().kind() != StoppedWrite.Kind.EMERGENCY)
@@ -97,7 +96,7 @@ public final class EditProtection {
 
     /** Returns whether the effect of the checked writes counts as intended. */
     public boolean isIntended() {
-        return intent == Intent.DECLARED || (intent == Intent.IF_REPEATED && repeatsStage);
+        return intent == Intent.DECLARED;
     }
 
     /** @param lifted the keys that only Attune has stopped, and that the intent frees */
@@ -119,11 +118,6 @@ public final class EditProtection {
         Set<Coordinate> files = new LinkedHashSet<>(emergencies.keySet());
         files.addAll(edits.listFiles());
         return files;
-    }
-
-    /** Returns whether the stage of a protected write has stopped an edit in the environment. */
-    public boolean hasStageStop() {
-        return edits.hasStop(Intent.IF_REPEATED::lifts);
     }
 
     /** Returns the files that have a stopped edit. */

@@ -48,14 +48,14 @@ public interface InstanceDelivery {
             String change,
             Set<Long> replaced,
             RestartPlan restarts,
-            Protection protection) {
+            RequiredChecks checks) {
         /** Returns whether the write waits for no other write. */
         public boolean isUrgent() {
-            return strategy == WriteStrategy.IMMEDIATE || plan.isUrgent() || protection.isUrgent();
+            return plan.isUrgent() || checks.isUrgent();
         }
 
         Order asRepair() {
-            return new Order(plan, strategy, change, replaced, restarts, Protection.REPAIR);
+            return new Order(plan, strategy, change, replaced, restarts, RequiredChecks.INCIDENT);
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.attune.services.pipeline;
 
 import dev.attune.config.record.Records;
-import dev.attune.http.RequestWarnings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
@@ -25,24 +24,11 @@ public final class OwnStops {
 
     private OwnStops() {}
 
-    /** Returns whether a content repeats an edit that the stage of a protected write has stopped. A null content is a deletion. */
-    public static boolean repeatsStage(FileSnapshot file, @Nullable Bytes next) {
-        return file.environment().delivery().protect()
-                && list(file.view(), file.file(), Intent.IF_REPEATED)
-                        .anyMatch(stop -> compare(file, stop, readCurrent(file), next).stream()
-                                .anyMatch(RepeatedParts.Entry::known));
-    }
-
-    /** Tells the caller why a write without the option counts as intended. */
-    public static void noteRepetition() {
-        RequestWarnings.addNote("This repeats a stopped write, so its effect counts as intended.");
-    }
-
     /** Returns the operations that end the stops whose edits an intended write repeats in full. */
     static List<Operation> planLift(ResolvedEdit edit) {
         FileSnapshot file = edit.snapshot();
         if (!edit.edit().changesValuesForAll()) return List.of();
-        return list(file.view(), file.file(), Intent.DECLARED)
+        return list(file.view(), file.file())
                 .filter(stop ->
                         !compare(file, stop, readCurrent(file), edit.bytes()).isEmpty())
                 .filter(stop -> compare(file, stop, edit.bytes(), readStopped(file, stop))
@@ -78,10 +64,10 @@ public final class OwnStops {
         return used.isEmpty() ? all : used;
     }
 
-    private static Stream<StoppedWrite> list(StoreView view, Coordinate file, Intent intent) {
+    private static Stream<StoppedWrite> list(StoreView view, Coordinate file) {
         return view.range(StoppedWrite.of(file)).stream()
                 .map(each -> Records.read(each.value(), StoppedWrite.class))
-                .filter(intent::lifts);
+                .filter(Intent.DECLARED::lifts);
     }
 
     private static List<RepeatedParts.Entry> compare(

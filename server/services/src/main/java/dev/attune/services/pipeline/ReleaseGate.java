@@ -15,6 +15,7 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.notify.event.EmergencyRelease;
 import dev.attune.services.notify.event.Notification;
 import dev.attune.services.policies.PolicyRollout;
@@ -67,7 +68,7 @@ public final class ReleaseGate {
                 }
             }
         }
-        return new AdmittedPlan(plan, metadata.has(Exemption.INTENDED));
+        return new AdmittedPlan(plan);
     }
 
     private void checkOldRollback(Batch batch, ResolvedEdit edit, boolean overrules) {
@@ -195,10 +196,8 @@ public final class ReleaseGate {
         private final Plan plan;
 
         private final List<FileSnapshot> files;
-        private final boolean intended;
 
-        private AdmittedPlan(Plan plan, boolean intended) {
-            this.intended = intended;
+        private AdmittedPlan(Plan plan) {
             this.plan = plan;
             List<FileSnapshot> snapshots = new ArrayList<>(plan.files().size());
             for (Plan.PlannedEdit each : plan.files()) snapshots.add(each.snapshot());
@@ -212,18 +211,21 @@ public final class ReleaseGate {
 
         /** Returns whether the author has said that the effect is intended. */
         public boolean isIntended() {
-            return intended;
+            return metadata().has(Exemption.INTENDED);
         }
 
-        /** Returns the plan of a write that names the strategy {@code checked}; see {@link Intent#IF_REPEATED}. */
-        public AdmittedPlan intendIfRepeated() {
-            if (intended
-                    || !Protection.setsValues(this)
-                    || plan.files().stream()
-                            .noneMatch(each -> OwnStops.repeatsStage(
-                                    each.snapshot(), each.resolved().bytes()))) return this;
-            OwnStops.noteRepetition();
-            return new AdmittedPlan(plan, true);
+        /** Returns whether the author has chosen new values for all instances, unlike a rollback, a tuning step or a canary rule. */
+        public boolean setsValues() {
+            ReleaseKind kind = metadata().kind();
+            return kind != ReleaseKind.TUNING
+                    && kind != ReleaseKind.ROLLBACK
+                    && allowsVote()
+                    && plan.batch().edits().stream().allMatch(each -> each.reversal() == null);
+        }
+
+        /** Returns whether the write repeats an edit that was stopped, or that is still being tested. Blocks. */
+        public boolean repeatsStopped(StoreView view) {
+            return plan.files().stream().anyMatch(each -> StoppedEdits.isRepeatedBy(view, each.resolved()));
         }
 
         /** Describes the secrets that a rollback changes. */
@@ -377,7 +379,7 @@ public final class ReleaseGate {
                 plan.files().forEach(each -> EmergencyValues.planRecord(each, plan.batch())
                         .ifPresent(operations::add));
             }
-            if (intended && !operations.isEmpty()) operations.addAll(recordIntent(plan));
+            if (isIntended() && !operations.isEmpty()) operations.addAll(recordIntent(plan));
             RollbackRecords.plan(plan, moves, rollout != 0).ifPresent(operations::add);
             return new PlannedWrites(moves, List.copyOf(conditions), operations, failures, null);
         }

@@ -34,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,10 +56,6 @@ final class StoppedEdits {
                         .thenComparingLong(each -> -revisions.getOrDefault(each, 0L)))
                 .forEach(each -> stops.computeIfAbsent(each.file(), file -> new ArrayList<>())
                         .add(each));
-    }
-
-    boolean hasStop(Predicate<StoppedWrite> condition) {
-        return revisions.keySet().stream().anyMatch(condition);
     }
 
     /** Returns the files that have a stopped edit. */

@@ -215,18 +215,13 @@ public final class WritePipeline {
         Optional<IncidentRepair> repair = Optional.empty();
         for (boolean isFirst = true; ; isFirst = false) {
             ReleaseGate.AdmittedPlan plan = admitter.admit(view, batch, replaced, mode);
-            if (strategy == WriteStrategy.CHECKED) plan = plan.intendIfRepeated();
+
             WriteStrategy chosen = strategy != null
                     ? strategy
                     : plan.files().get(0).environment().delivery().strategyOrDefault();
             RestartPlan restarts = new UndoneRestarts(view, admitter.rolloutIndex).choose(plan, chosen);
             InstanceDelivery.Order order = new InstanceDelivery.Order(
-                    plan,
-                    chosen,
-                    change,
-                    Set.copyOf(replaced),
-                    restarts,
-                    strategy == null ? Protection.of(plan) : Protection.NONE);
+                    plan, chosen, change, Set.copyOf(replaced), restarts, chooseChecks(plan, strategy, chosen));
             if (isFirst) repair = delivery.findRepair(view, order);
             if (repair.isPresent()) order = order.asRepair();
             boolean endsMore = false;
@@ -240,6 +235,18 @@ public final class WritePipeline {
             PreparedWrite write = delivery.prepare(view, order);
             return repair.map(each -> each.mark(write, audit)).orElse(write);
         }
+    }
+
+    /** A change that names no strategy follows its rollout policy. */
+    private static RequiredChecks chooseChecks(
+            ReleaseGate.AdmittedPlan plan, @Nullable WriteStrategy named, WriteStrategy chosen) {
+        RequiredChecks checks = RequiredChecks.of(plan, chosen);
+        return checks == RequiredChecks.CANARY
+                        && named == null
+                        && plan.releasesChange()
+                        && plan.findPolicy().isPresent()
+                ? RequiredChecks.STAGES
+                : checks;
     }
 
     /** Plans a batch and passes it through the gate, for a caller that delivers it with {@link StoreView#commit}. */

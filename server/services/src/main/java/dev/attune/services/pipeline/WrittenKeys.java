@@ -74,6 +74,11 @@ final class WrittenKeys {
                                 values.contains(after.getOrDefault(each, "").toLowerCase(Locale.ROOT)));
     }
 
+    /** Returns whether there are written keys, and each meets a condition. */
+    boolean areAll(Predicate<String> condition) {
+        return !names.isEmpty() && names.stream().map(Name::key).allMatch(condition);
+    }
+
     /** Returns the edits that repeat the write in another version. */
     List<KeyEdit> toEdits() {
         List<KeyEdit> edits = new ArrayList<>();

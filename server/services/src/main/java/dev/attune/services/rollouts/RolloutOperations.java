@@ -156,14 +156,9 @@ public final class RolloutOperations {
     }
 
     private ReleaseGate.AdmittedPlan admit(StoreView view, Batch batch, RolloutRequest request) {
-        ReleaseGate.AdmittedPlan plan = request.taken() == RolloutRequest.Taken.REFUSE
+        return request.taken() == RolloutRequest.Taken.REFUSE
                 ? pipeline.admit(view, batch)
                 : pipeline.admitDuringRollout(view, batch, false);
-        // A change that needs approvals has got its intent before its review.
-        boolean mayRepeat = request.choice() == RolloutRequest.Choice.GIVEN
-                && request.strategy() instanceof Strategy.Checked
-                && plan.files().stream().allMatch(each -> each.environment().approvals() == 0);
-        return mayRepeat ? plan.intendIfRepeated() : plan;
     }
 
     /** See {@link WriteChecks#runAfterStart}. */

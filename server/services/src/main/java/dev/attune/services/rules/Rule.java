@@ -26,6 +26,7 @@ public record Rule(Kind kind, String environment, String application, String fil
         PAUSE,
         KILL_SWITCH,
         APPROVALS,
+        UNTESTED_KEY,
         FREEZE,
         EMERGENCY_POLICY,
         CHANNEL,

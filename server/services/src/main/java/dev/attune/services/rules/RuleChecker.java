@@ -5,6 +5,7 @@ import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.schema.FileSchema;
+import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.http.RequestWarnings;
@@ -73,6 +74,8 @@ public final class RuleChecker {
         Integer approvals = settings.applicationApprovals().get(application);
         if (approvals != null)
             rules.add(new Rule(Rule.Kind.APPROVALS, environment, application, "", approvals.toString(), whole));
+        for (String each : settings.delivery().untestedKeys().getOrDefault(application, List.of()))
+            rules.add(new Rule(Rule.Kind.UNTESTED_KEY, environment, application, "", each, whole));
         if (!OverrideKind.KILL_SWITCH
                 .list(view, environment, application, audit.millis())
                 .isEmpty()) rules.add(new Rule(Rule.Kind.KILL_SWITCH, environment, application, "", "", whole));
@@ -121,6 +124,11 @@ public final class RuleChecker {
         after.applicationApprovals().forEach((application, count) -> {
             if (!count.equals(before.applicationApprovals().get(application)))
                 checkSaved(caller, environment, application, rule -> rule.kind() == Rule.Kind.APPROVALS);
+        });
+        after.delivery().untestedKeys().forEach((application, patterns) -> {
+            if (!application.equals(DeliveryDefaults.ALL_APPLICATIONS)
+                    && !patterns.equals(before.delivery().untestedKeys().get(application)))
+                checkSaved(caller, environment, application, rule -> rule.kind() == Rule.Kind.UNTESTED_KEY);
         });
         after.emergencyPolicies().stream()
                 .filter(each -> !before.emergencyPolicies().contains(each))

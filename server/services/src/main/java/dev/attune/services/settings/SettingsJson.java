@@ -63,7 +63,8 @@ public final class SettingsJson {
                 settings.applicationApprovals().isEmpty() ? null : settings.applicationApprovals(),
                 bake.seconds() == BakeSettings.DEFAULT.seconds() ? null : bake.seconds(),
                 bake.undo() ? true : null,
-                delivery.protect() ? true : null);
+                delivery.protect() ? true : null,
+                delivery.untestedKeys().isEmpty() ? null : delivery.untestedKeys());
     }
 
     /** Keeps the format and the environment-specific keys if the body has none. */
@@ -77,7 +78,7 @@ public final class SettingsJson {
                 Objects.requireNonNullElse(body.environmentKeys(), current.environmentKeys()));
     }
 
-    /** Keeps the approvals of applications, the protection and the bake time if the body has none. */
+    /** Keeps the approvals of applications, the protection, its untested keys and the bake time if the body has none. */
     public static EnvironmentSettings toSettings(EnvironmentSettingsRequest body, EnvironmentSettings current) {
         return new EnvironmentSettings(
                 requireNonNullElse(body.approvals(), 0),
@@ -91,7 +92,9 @@ public final class SettingsJson {
                 new DeliveryDefaults(
                         body.strategy() == null ? null : WriteStrategy.parse(body.strategy()),
                         requireNonNullElse(body.voteSeconds(), DeliveryDefaults.DEFAULT.voteSeconds()),
-                        requireNonNullElse(body.protect(), current.delivery().protect())),
+                        requireNonNullElse(body.protect(), current.delivery().protect()),
+                        requireNonNullElse(
+                                body.untestedKeys(), current.delivery().untestedKeys())),
                 toPolicyNames(ApiValues.orEmpty(body.emergencyPolicies())),
                 requireNonNullElse(body.applicationApprovals(), current.applicationApprovals()),
                 new BakeSettings(

@@ -154,6 +154,8 @@ public final class SettingsService {
     /** Replaces an environment's settings; returns the revision. */
     public long put(Principal caller, String environment, EnvironmentSettings settings) {
         caller.require(List.of(Verb.ADMIN), environment, "", "");
+        if (!settings.delivery().untestedKeys().isEmpty())
+            reads.requireCurrentFormat("A list of keys that need no test");
         List<String> relaxed = environment(caller, environment).listRelaxedBy(settings, audit.millis());
         List<Operation> writes = new ArrayList<>();
         writes.add(Operation.Put.of(EnvironmentSettings.key(environment), settings.encode()));
@@ -174,6 +176,9 @@ public final class SettingsService {
                                 : " emergencyPolicies="
                                         + settings.emergencyPolicies().size())
                         + (settings.delivery().protect() ? " protect=true" : "")
+                        + (settings.delivery().untestedKeys().isEmpty()
+                                ? ""
+                                : " untestedKeys=" + settings.delivery().untestedKeys())
                         + (settings.bake() == null
                                 ? ""
                                 : " bakeSeconds=" + settings.bake().seconds() + " bakeUndo="

@@ -121,13 +121,9 @@ public final class ApplyRoutes implements Routes {
 
     /** Declares a step that checks files against the stopped edits. */
     private static <T extends Record> Route postFiles(String suffix, String operation, Class<T> type, Step<T> step) {
-        Function<Request, SourceRef> source = request -> source(request)
-                .withIntent(Intent.of(
-                        Intent.isDeclaredIn(request), request.query("strategy").orElse(null)));
-        return Intent.declareOn(post(suffix, operation, type, step, source))
-                .query(
-                        "strategy",
-                        "checked if the files will be released with it, which may repeat what a canary has stopped");
+        Function<Request, SourceRef> source =
+                request -> source(request).withIntent(Intent.of(Intent.isDeclaredIn(request)));
+        return Intent.declareOn(post(suffix, operation, type, step, source));
     }
 
     private static Reply toReply(Object result) {

@@ -127,8 +127,7 @@ public final class ApplyService {
                         .toList(),
                 store.one(source.commitKey(), ReadLevel.STALE)
                         .map(stored -> Records.read(stored.value(), AppliedCommit.class))
-                        .orElse(null),
-                protection.hasStageStop() ? true : null);
+                        .orElse(null));
     }
 
     /** Returns the source that manages a file, and the values that it must not overwrite. */
@@ -291,8 +290,7 @@ public final class ApplyService {
         if (request.message().length() > Release.MESSAGE_LENGTH_MAX / 2)
             throw FileRequests.invalid("message: too long");
         ReadLevel level = catchUp(source);
-        FilePreparer preparer =
-                new FilePreparer(services, level, caller, source.releasedBy(request.rollout()), request.from());
+        FilePreparer preparer = new FilePreparer(services, level, caller, source, request.from());
         preparer.findObsoleteRollouts(request.files());
         List<PreparedFile> prepared =
                 request.files().stream().map(preparer::prepareRetained).toList();

@@ -1,7 +1,6 @@
 package dev.attune.workflows.apply;
 
 import dev.attune.api.apply.DesiredFile;
-import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -10,7 +9,6 @@ import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.pipeline.Intent;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** One source of one environment, and what a request says about the effect of its files. */
 public record SourceRef(String environment, String name, Intent intent) {
@@ -21,11 +19,6 @@ public record SourceRef(String environment, String name, Intent intent) {
     public SourceRef {
         Names.require("environment", environment);
         Names.require("source", name);
-    }
-
-    /** Returns the source with the intent that follows from its rollout, which is null for the default. */
-    SourceRef releasedBy(@Nullable StartRolloutRequest rollout) {
-        return rollout == null ? this : withIntent(Intent.of(intent == Intent.DECLARED, rollout.strategy()));
     }
 
     SourceRef withIntent(Intent other) {

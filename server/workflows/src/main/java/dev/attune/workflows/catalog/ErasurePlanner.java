@@ -191,6 +191,7 @@ final class ErasurePlanner {
         EnvironmentSettings settings = RuleChecker.readSettings(view, environment);
         EnvironmentSettings next = settings.withoutApplication(application);
         if (!next.applicationApprovals().equals(settings.applicationApprovals())) rules.add("approvals");
+        if (!next.delivery().equals(settings.delivery())) rules.add("untested keys");
         if (!next.emergencyPolicies().equals(settings.emergencyPolicies())) rules.add("emergency policies");
         if (!next.equals(settings)) writer.put(EnvironmentSettings.key(environment), next.encode());
         // An environment without an entry would vanish with the last of its files.

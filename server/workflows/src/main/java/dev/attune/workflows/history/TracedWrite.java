@@ -17,7 +17,7 @@ import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.changes.UndoneWrites;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.RolloutIndexCache;
-import dev.attune.services.pipeline.Protection;
+import dev.attune.services.pipeline.RequiredChecks;
 import dev.attune.services.secrets.Secrets;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -98,7 +98,7 @@ public final class TracedWrite {
         return complete(view).files().stream().allMatch(edit -> comparison
                 .compare(edit)
                 .filter(keys -> !keys.isEmpty()
-                        && keys.stream().allMatch(each -> each.after() != null && Protection.isOff(each.after())))
+                        && keys.stream().allMatch(each -> each.after() != null && RequiredChecks.isOff(each.after())))
                 .isPresent());
     }
 

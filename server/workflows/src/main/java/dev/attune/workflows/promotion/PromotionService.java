@@ -169,9 +169,7 @@ public final class PromotionService {
     }
 
     private static Intent readIntent(PromoteRequest request) {
-        return Intent.of(
-                Boolean.TRUE.equals(request.intended()),
-                request.rollout() == null ? null : request.rollout().strategy());
+        return Intent.of(Boolean.TRUE.equals(request.intended()));
     }
 
     private static boolean releases(PromoteRequest request) {

@@ -14,6 +14,8 @@ import dev.attune.services.policies.OverrideKind;
 import dev.attune.services.rules.RuleChecker;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** One attempt of {@link RuleService#copy}. Not thread-safe. */
 final class RuleCopy {
@@ -35,7 +37,7 @@ final class RuleCopy {
         for (OverrideKind kind : OverrideKind.values())
             kind.list(view, environment, application, nowMillis).forEach(each -> copyOverride(kind, each));
         if (!application.isEmpty()) {
-            copyApprovals();
+            copySettings();
             view.range(NotificationKeys.channels(environment)).forEach(this::extendChannel);
         }
         writes.add(auditRecord);
@@ -55,15 +57,20 @@ final class RuleCopy {
                 .isEmpty()) put(key, entry.override().encode());
     }
 
-    private void copyApprovals() {
+    private void copySettings() {
         EnvironmentSettings settings = RuleChecker.readSettings(view, environment);
+        Map<String, List<String>> untested = settings.delivery().untestedKeys();
+        EnvironmentSettings next = settings.withUntestedKeys(
+                target,
+                Stream.of(target, application)
+                        .flatMap(each -> untested.getOrDefault(each, List.of()).stream())
+                        .toList());
         int before = settings.forApplications(List.of(application)).approvals();
         int after = settings.forApplications(List.of(target)).approvals();
         if (before > after
                 || (before == after && settings.applicationApprovals().containsKey(application)))
-            put(
-                    EnvironmentSettings.key(environment),
-                    settings.withApprovals(target, before).encode());
+            next = next.withApprovals(target, before);
+        if (!next.equals(settings)) put(EnvironmentSettings.key(environment), next.encode());
     }
 
     private void extendChannel(KeyValue stored) {

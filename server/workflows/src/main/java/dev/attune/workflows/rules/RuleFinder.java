@@ -3,6 +3,7 @@ package dev.attune.workflows.rules;
 import dev.attune.access.FilePermissions;
 import dev.attune.access.Verb;
 import dev.attune.config.record.Records;
+import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.services.auth.GrantHolders;
@@ -49,6 +50,7 @@ record RuleFinder(
     Set<String> listApplications(String environment) {
         EnvironmentSettings settings = RuleChecker.readSettings(view, environment);
         Set<String> names = new TreeSet<>(settings.applicationApprovals().keySet());
+        names.addAll(settings.delivery().untestedKeys().keySet());
         settings.emergencyPolicies().forEach(each -> names.add(each.split("/", 2)[0]));
         view.firstKeys(FileSettings.all(environment), 0)
                 .forEach(key -> names.add(FileSettings.file(key).application()));
@@ -81,6 +83,9 @@ record RuleFinder(
         List<Rule> rules = new ArrayList<>();
         if (settings.approvals() > 0)
             rules.add(new Rule(Rule.Kind.APPROVALS, environment, "", "", String.valueOf(settings.approvals()), whole));
+        for (String each :
+                settings.delivery().untestedKeys().getOrDefault(DeliveryDefaults.ALL_APPLICATIONS, List.of()))
+            rules.add(new Rule(Rule.Kind.UNTESTED_KEY, environment, "", "", each, whole));
         for (EnvironmentSettings.Freeze each : settings.freezes())
             if (each.toMillis() > nowMillis)
                 rules.add(new Rule(

@@ -188,7 +188,7 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
     }
 
     void protect() {
-        var delivery = new DeliveryDefaults(null, 2, true);
+        var delivery = new DeliveryDefaults(null, 2, true, null);
         settings.put(ADA, "prod", new EnvironmentSettings(0, null, 0, 0, null, false, delivery, null, null, null));
     }
 

@@ -190,6 +190,7 @@ final class ProtectedKeysTest extends SharedNodeFixture {
                             PAUSE,
                             KILL_SWITCH,
                             APPROVALS,
+                            UNTESTED_KEY,
                             FREEZE,
                             EMERGENCY_POLICY,
                             CHANNEL,

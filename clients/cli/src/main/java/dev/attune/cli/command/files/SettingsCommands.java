@@ -170,6 +170,19 @@ public final class SettingsCommands {
                         "The approvals that the changes of this application need instead; APP= removes the rule. Repeatable.")
         @Nullable Map<String, String> applicationApprovals;
 
+        @Option(
+                names = "--untested-key",
+                paramLabel = "[APP:]PATTERN",
+                description =
+                        "List keys that need no test in a protected environment, such as logging.level or orders:texts. Repeatable.")
+        List<String> untestedKeys = new ArrayList<>();
+
+        @Option(
+                names = "--tested-key",
+                paramLabel = "[APP:]PATTERN",
+                description = "Remove a pattern from that list. Repeatable.")
+        List<String> testedKeys = new ArrayList<>();
+
         @Option(names = "--thaw", description = "Remove all freezes.")
         boolean thaw;
 
@@ -249,6 +262,7 @@ public final class SettingsCommands {
                                     bakeTime,
                                     bakeUndo)
                             .anyMatch(Objects::nonNull)
+                    || changesUntestedKeys()
                     || hasBudget();
             JsonNode shown = change
                     ? client.call(ApiRequest.json(
@@ -298,7 +312,12 @@ public final class SettingsCommands {
                     updateApprovals(old.applicationApprovals()),
                     readBakeSeconds(),
                     bakeUndo == null && Objects.equals(readBakeSeconds(), 0) ? Boolean.FALSE : bakeUndo,
-                    null);
+                    null,
+                    changesUntestedKeys() ? UntestedKeys.update(old.untestedKeys(), untestedKeys, testedKeys) : null);
+        }
+
+        private boolean changesUntestedKeys() {
+            return !untestedKeys.isEmpty() || !testedKeys.isEmpty();
         }
 
         private @Nullable Integer readBakeSeconds() {

@@ -45,6 +45,7 @@ final class SettingsTables {
                                 + (each.reason().isEmpty() ? "" : " " + each.reason()))
                         .toList());
         addEach(table, "emergency-policy", orEmpty(settings.emergencyPolicies()));
+        addEach(table, "untested-key", UntestedKeys.format(settings.untestedKeys()));
         int bakeSeconds = requireNonNullElse(settings.bakeSeconds(), BakeSettings.DEFAULT.seconds());
         boolean isProtected = Boolean.TRUE.equals(settings.protect());
         TuningBudgets defaults = TuningBudgets.DEFAULT;

@@ -43,11 +43,6 @@ public final class ApplyRollouts {
         return options.strategy == RolloutOptions.Strategy.immediate;
     }
 
-    /** Returns whether the options name the strategy {@code checked}. */
-    public boolean isChecked() {
-        return options.strategy == RolloutOptions.Strategy.checked;
-    }
-
     /** Makes the plan of a release. */
     @FunctionalInterface
     public interface Planning {

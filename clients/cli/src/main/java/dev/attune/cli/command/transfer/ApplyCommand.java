@@ -241,7 +241,7 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
         ApplySource.Content content = origin.read();
         SourceClient source = options.connect(context, environment, origin.locate());
         if (intended.isGiven()) source.declareIntent();
-        else if (rollouts.isChecked()) source.allowRepetition();
+
         boolean release = !dryRun && !check;
         ApplyPlanner planner = createPlanner(source, content);
         ApplyPlan plan = release

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /** The environment settings that come with an import. They are stored last, because they may forbid the import's releases. */
 final class ImportedRules {
-    private static final EnvironmentSettingsResponse UNSET =
-            new EnvironmentSettingsResponse(0, List.of(), 0, 0, null, null, null, null, null, null, null, null, null);
+    private static final EnvironmentSettingsResponse UNSET = new EnvironmentSettingsResponse(
+            0, List.of(), 0, 0, null, null, null, null, null, null, null, null, null, null);
 
     private final ApiClient client;
     private final ApiPath path;
@@ -74,7 +74,8 @@ final class ImportedRules {
                         counts,
                         next.bakeSeconds(),
                         next.bakeUndo(),
-                        next.protect())));
+                        next.protect(),
+                        next.untestedKeys())));
     }
 
     private boolean isStored(boolean replace) {

@@ -1,0 +1,134 @@
+package dev.attune.services.pipeline;
+
+import dev.attune.config.flags.FlagFileValidator;
+import dev.attune.config.format.KeyPatterns;
+import dev.attune.config.release.Exemption;
+import dev.attune.config.settings.DeliveryDefaults;
+import dev.attune.config.settings.WriteStrategy;
+import dev.attune.model.config.ReleaseKind;
+import dev.attune.services.concurrent.CallerDeadline;
+import dev.attune.services.files.FileSnapshot;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The checks that a write must get. They follow from its environment, its keys and what its writer has declared, and never from the command or
+ * the route. The instances decide only whether a test is possible. Each constant is a row of the manual's table of checks.
+ */
+public enum RequiredChecks {
+    /** The vote, and a test on a canary. */
+    CANARY(""),
+    /** The vote, and a first stage under the default guards. */
+    STAGES(""),
+    /** The vote and the test, among the instances that a canary rule selects. */
+    RULE(""),
+    /** The vote. The bake time only reports, unless the environment lets it undo. */
+    UNPROTECTED(""),
+    LISTED_KEYS("the write changes only keys that are listed as needing no test"),
+    INTENDED("its effect is intended"),
+    UNDO("the write is an undo"),
+    EMERGENCY("the write is an emergency release"),
+    FLAG_OFF("the write only switches flags off"),
+    /** Only the leader knows of an incident, so {@link #of} never returns this; see {@link IncidentRepair}. */
+    INCIDENT(""),
+    /** The writer cannot wait for minutes, or is a tuning policy, which has guards of its own. */
+    CANNOT_WAIT("the SDK, clients of other servers, pins and tuning cannot wait for a test"),
+    IMMEDIATE("the strategy immediate skips the vote and the test");
+
+    private static final Set<String> OFF = Set.of("false", "off", "disabled");
+
+    private final String exception;
+
+    RequiredChecks(String exception) {
+        this.exception = exception;
+    }
+
+    /** Returns the checks of a write with this strategy. */
+    public static RequiredChecks of(ReleaseGate.AdmittedPlan plan, WriteStrategy strategy) {
+        if (strategy == WriteStrategy.IMMEDIATE) return IMMEDIATE;
+        DeliveryDefaults environment = plan.files().get(0).environment().delivery();
+        if (!environment.protect()) return UNPROTECTED;
+        if (plan.metadata().has(Exemption.EMERGENCY)) return EMERGENCY;
+        if (isUndo(plan)) return UNDO;
+        if (plan.metadata().kind() == ReleaseKind.TUNING) return CANNOT_WAIT;
+        if (holdsForAll(plan, RequiredChecks::switchesFlagsOff)) return FLAG_OFF;
+        if (holdsForAll(plan, each -> isListed(each, environment))) return LISTED_KEYS;
+        if (plan.isIntended()) return INTENDED;
+        if (!canWait(plan)) return CANNOT_WAIT;
+        return plan.allowsVote() && plan.allowsRollout() ? CANARY : RULE;
+    }
+
+    /** Returns the checks of a write whose writer or rollout policy has chosen stages. */
+    public static RequiredChecks ofStaged(ReleaseGate.AdmittedPlan plan) {
+        RequiredChecks checks = of(plan, WriteStrategy.CHECKED);
+        return checks == CANARY ? STAGES : checks;
+    }
+
+    public boolean hasVote() {
+        return this != IMMEDIATE;
+    }
+
+    public boolean hasTest() {
+        return this == CANARY || this == STAGES || this == RULE;
+    }
+
+    /** Returns whether the write waits behind no test. It replaces one of the same keys. */
+    public boolean isUrgent() {
+        return this == LISTED_KEYS || this == FLAG_OFF || this == INCIDENT || this == IMMEDIATE;
+    }
+
+    /** Returns why the write of a protected environment gets no test. */
+    public Optional<String> describeException() {
+        return exception.isEmpty() ? Optional.empty() : Optional.of(exception);
+    }
+
+    /** Returns the name in the API and in stored records. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns whether the writer can wait for minutes. */
+    public static boolean canWait(ReleaseGate.AdmittedPlan plan) {
+        return !plan.metadata().has(Exemption.CANARY) && !CallerDeadline.isSet();
+    }
+
+    /** Returns whether a value switches a flag off. */
+    public static boolean isOff(String value) {
+        return OFF.contains(value.toLowerCase(Locale.ROOT));
+    }
+
+    private static boolean isUndo(ReleaseGate.AdmittedPlan plan) {
+        return plan.isUrgent()
+                || plan.metadata().kind() == ReleaseKind.ROLLBACK
+                || plan.unwrap().batch().edits().stream().allMatch(each -> each.reversal() != null);
+    }
+
+    private static boolean holdsForAll(ReleaseGate.AdmittedPlan plan, Predicate<ResolvedEdit> condition) {
+        return plan.unwrap().files().stream().map(Plan.PlannedEdit::resolved).allMatch(condition);
+    }
+
+    private static boolean switchesFlagsOff(ResolvedEdit edit) {
+        return edit.file().file().equals(FlagFileValidator.FILE)
+                && findKeys(edit).filter(keys -> keys.setsOnly(OFF)).isPresent();
+    }
+
+    private static boolean isListed(ResolvedEdit edit, DeliveryDefaults environment) {
+        KeyPatterns listed = environment.findUntestedKeys(edit.file().application());
+        return !listed.patterns().isEmpty()
+                && findKeys(edit)
+                        .map(keys -> keys.areAll(listed::matchesAnySpelling))
+                        .orElseGet(() -> listed.patterns().contains(KeyPatterns.WHOLE_FILE));
+    }
+
+    /** Returns empty if the edit creates or deletes its file, or if that has no keys. */
+    private static Optional<WrittenKeys> findKeys(ResolvedEdit edit) {
+        FileSnapshot file = edit.snapshot();
+        NextContent content = edit.content();
+        if (content == null || file.current() == 0 || !content.format().hasKeys()) return Optional.empty();
+        return Optional.of(new WrittenKeys(file.parse(file.readRelease(file.current())), content.parse())
+                .include(edit.edit() instanceof FileEdit.EditKeys named ? named.keys() : List.of()));
+    }
+}

@@ -904,6 +904,10 @@ export interface components {
             bakeUndo?: boolean;
             /** @description Whether writes go through a canary, and their bake time undoes harm. Absent to keep it. */
             protect?: boolean;
+            /** @description The patterns of the keys that need no test in a protected environment, by application, or * for all applications. Absent to keep them. */
+            untestedKeys?: {
+                [key: string]: string[];
+            };
         };
         EnvironmentSettingsRequestFreeze: {
             from?: string;
@@ -952,6 +956,10 @@ export interface components {
             bakeUndo?: boolean;
             /** @description True if writes go through a canary, and their bake time undoes harm; otherwise absent. */
             protect?: boolean;
+            /** @description The patterns of the keys that need no test in a protected environment, by application, or * for all applications. */
+            untestedKeys?: {
+                [key: string]: string[];
+            };
         };
         EnvironmentSettingsResponseFreeze: {
             from: string;
@@ -1386,6 +1394,10 @@ export interface components {
             importers?: string[];
             /** @description True if further importers may have got it, whose names are not stored; otherwise absent. */
             moreImporters?: boolean;
+            /** @description Its tests on canaries, oldest first. Absent for none. */
+            tests?: components["schemas"]["WriteTest"][];
+            /** @description Present if it was stopped after it was stored. */
+            stop?: components["schemas"]["WriteStop"];
         };
         HistorySettingsRequest: {
             /** Format: int64 */
@@ -1664,26 +1676,6 @@ export interface components {
             level: number;
             /** Format: int32 */
             newest: number;
-        };
-        LevelPreview: {
-            /** Format: int32 */
-            level: number;
-            /** Format: int32 */
-            newest: number;
-            behaviors: components["schemas"]["LevelPreviewBehavior"][];
-        };
-        LevelPreviewBehavior: {
-            name: string;
-            /** Format: int32 */
-            level: number;
-            description: string;
-            affected: string[];
-            /** Format: int32 */
-            affectedCount: number;
-        };
-        LevelRequest: {
-            /** Format: int32 */
-            level?: number | null;
         };
         LogLinesReceipt: {
             /** Format: int64 */
@@ -2435,7 +2427,12 @@ export interface components {
             stage: number;
             paused: boolean;
             ended: boolean;
+            /** @description For people. Its wording can change. */
             reason: string;
+            /** @description Why it is at this step: test-failed, canary-idle, untested, not-judged, paused-by-command, crash-loop or gave-way. Absent for any other reason. */
+            cause?: string;
+            /** @description True while no instance has the value, between two tests; otherwise absent. */
+            withdrawn?: boolean;
             strategy: string;
             /** Format: double */
             quorumPercent?: number;
@@ -2506,6 +2503,11 @@ export interface components {
             truncated: boolean;
         };
         RolloutResponse: {
+            /**
+             * Format: int64
+             * @description The number of the write that it delivers, as in the history.
+             */
+            write?: number;
             /** @description The number of instances in each state. Absent when a rollout is started without wait. */
             states?: {
                 [key: string]: number;
@@ -2541,7 +2543,12 @@ export interface components {
             stage: number;
             paused: boolean;
             ended: boolean;
+            /** @description For people. Its wording can change. */
             reason: string;
+            /** @description Why it is at this step: test-failed, canary-idle, untested, not-judged, paused-by-command, crash-loop or gave-way. Absent for any other reason. */
+            cause?: string;
+            /** @description True while no instance has the value, between two tests; otherwise absent. */
+            withdrawn?: boolean;
             strategy: string;
             /** Format: double */
             quorumPercent?: number;
@@ -2550,6 +2557,10 @@ export interface components {
             files: components["schemas"]["RolloutInfoMove"][];
             /** @description Present if the rollout restarts instances on which a key is not live. */
             restart?: components["schemas"]["RolloutInfoRestart"];
+            /** @description Its tests on canaries, oldest first. Absent for none. */
+            tests?: components["schemas"]["WriteTest"][];
+            /** @description Present if it was stopped after it was stored. */
+            stop?: components["schemas"]["WriteStop"];
         };
         RolloutResponseNotInEffect: {
             /** Format: int32 */
@@ -2691,7 +2702,6 @@ export interface components {
             changes: string[];
             emergencies?: string[];
             commit?: components["schemas"]["AppliedCommit"];
-            stoppedByCanary?: boolean;
         };
         SourceStatusRequest: {
             /** @description ok, unreadable, invalid or refused */
@@ -2728,6 +2738,8 @@ export interface components {
             applications: components["schemas"]["StageAssessmentApplication"][];
             /** @description What a stage that passed has not checked. */
             codedWarnings?: components["schemas"]["CodedWarning"][];
+            /** @description Present if the default guards stop the stage. */
+            blame?: components["schemas"]["StageAssessmentBlame"];
         };
         StageAssessmentApplication: {
             application: string;
@@ -2736,6 +2748,11 @@ export interface components {
             canaries: string[];
             baseline: string[];
             guards: components["schemas"]["StageAssessmentCheck"][];
+        };
+        StageAssessmentBlame: {
+            application: string;
+            /** @description Whether the harm may be what the writer wants. */
+            mayBeIntended: boolean;
         };
         StageAssessmentCheck: {
             guard: string;
@@ -3164,6 +3181,37 @@ export interface components {
         WithdrawnChanges: {
             withdrawn: string[];
         };
+        WriteStop: {
+            /** @description person, override (another rollout), source (it has other values now), guard, failure or rejection (of an instance), untested or inconclusive */
+            cause: string;
+            /** @description Whose command or write has stopped it. Absent if Attune has. */
+            by?: string;
+            /** @description The applications that made it fail, if they are known. */
+            harmed?: string[];
+            /** @description The command that repeats the write, if that is advised. */
+            repeatCommand?: string;
+            /** @description True if the harm may be what the writer wants, so that this command has --intended; otherwise absent. */
+            mayBeIntended?: boolean;
+        };
+        WriteTest: {
+            /**
+             * Format: int32
+             * @description 2 after a failed test; otherwise 1, also if the test begins again after an idle canary.
+             */
+            number: number;
+            /** @description The first ten, each as APPLICATION/ID. */
+            canaries: string[];
+            /** @description running, passed, not-judged, failed, idle (the canary had no work) or stopped (before a verdict) */
+            outcome: string;
+            /** @description For a failed or stopped test, one of the causes of a stop. */
+            cause?: string;
+            /** @description The applications that made it fail, if they are known. */
+            harmed?: string[];
+            /** @description For people. Its wording can change. */
+            reason?: string;
+            started: string;
+            ended?: string;
+        };
     };
     responses: never;
     parameters: never;
@@ -3346,9 +3394,6 @@ export type LeaseList = components['schemas']['LeaseList'];
 export type LeaseRenewal = components['schemas']['LeaseRenewal'];
 export type LeaseRequest = components['schemas']['LeaseRequest'];
 export type LevelInfo = components['schemas']['LevelInfo'];
-export type LevelPreview = components['schemas']['LevelPreview'];
-export type LevelPreviewBehavior = components['schemas']['LevelPreviewBehavior'];
-export type LevelRequest = components['schemas']['LevelRequest'];
 export type LogLinesReceipt = components['schemas']['LogLinesReceipt'];
 export type LogTemplateList = components['schemas']['LogTemplateList'];
 export type LogTemplateListEntry = components['schemas']['LogTemplateListEntry'];
@@ -3455,6 +3500,7 @@ export type SourceStopResponse = components['schemas']['SourceStopResponse'];
 export type SourceUpdate = components['schemas']['SourceUpdate'];
 export type StageAssessment = components['schemas']['StageAssessment'];
 export type StageAssessmentApplication = components['schemas']['StageAssessmentApplication'];
+export type StageAssessmentBlame = components['schemas']['StageAssessmentBlame'];
 export type StageAssessmentCheck = components['schemas']['StageAssessmentCheck'];
 export type StageAssessmentMetric = components['schemas']['StageAssessmentMetric'];
 export type StageAssessmentPoint = components['schemas']['StageAssessmentPoint'];
@@ -3500,5 +3546,7 @@ export type ValidChange = components['schemas']['ValidChange'];
 export type VoteResponse = components['schemas']['VoteResponse'];
 export type VoteResponseKey = components['schemas']['VoteResponseKey'];
 export type WithdrawnChanges = components['schemas']['WithdrawnChanges'];
+export type WriteStop = components['schemas']['WriteStop'];
+export type WriteTest = components['schemas']['WriteTest'];
 export type $defs = Record<string, never>;
 export type operations = Record<string, never>;

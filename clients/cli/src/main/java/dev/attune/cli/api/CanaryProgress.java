@@ -49,7 +49,7 @@ final class CanaryProgress {
         RolloutInfo info = rollout.info();
         long planned = Math.round(ApiValues.orEmpty(info.plan().stages()).get(0).seconds());
         if (info.progress().step() != shownStep) {
-            if (ProtectedWrites.isWithdrawn(info.progress().reason())) {
+            if (Boolean.TRUE.equals(info.progress().withdrawn())) {
                 showWithdrawal(info.progress());
                 return;
             }

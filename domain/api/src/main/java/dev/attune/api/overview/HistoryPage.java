@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.attune.api.files.DiffResponse;
+import dev.attune.api.rollouts.WriteCourse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ public record HistoryPage(
             List<File> files,
             @JsonPropertyDescription("The number of further files.") @Nullable Integer moreFiles,
             @JsonUnwrapped Result result,
+            @JsonUnwrapped WriteCourse course,
             @JsonPropertyDescription("Present if the write was released, and a rollback has undone it since.") @Nullable Undo undone,
             @JsonPropertyDescription(
                             "The results of its bake time, for the first 200 applications that use it and report metrics or logs, the worse ones first. Absent for none.")

@@ -24,9 +24,4 @@ public final class ProtectedWrites {
     public static final String RULE = "protection";
 
     private ProtectedWrites() {}
-
-    /** Returns whether the reason of a stage says that no instance has the value until the next test. */
-    public static boolean isWithdrawn(String reason) {
-        return reason.startsWith("the first test failed ") || reason.startsWith("the test begins again");
-    }
 }

@@ -20,7 +20,19 @@ public record RolloutInfo(
         @Nullable String change,
         @JsonUnwrapped Plan plan) {
     /** The position of a rollout. */
-    public record Progress(String phase, long step, int stage, boolean paused, boolean ended, String reason) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Progress(
+            String phase,
+            long step,
+            int stage,
+            boolean paused,
+            boolean ended,
+            @JsonPropertyDescription("For people. Its wording can change.") String reason,
+            @JsonPropertyDescription(
+                            "Why it is at this step: test-failed, canary-idle, untested, not-judged, paused-by-command, crash-loop or gave-way. Absent for any other reason.")
+                    @Nullable String cause,
+            @JsonPropertyDescription("True while no instance has the value, between two tests; otherwise absent.")
+                    @Nullable Boolean withdrawn) {}
 
     /** The strategy and the files. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RolloutResponse(
         @JsonUnwrapped RolloutInfo info,
+        @JsonPropertyDescription("The number of the write that it delivers, as in the history.") @Nullable Long write,
+        @JsonUnwrapped WriteCourse course,
         @JsonPropertyDescription(
                         "The number of instances in each state. Absent when a rollout is started without wait.")
                 @Nullable Map<String, Integer> states,

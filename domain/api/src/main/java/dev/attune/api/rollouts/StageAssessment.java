@@ -17,7 +17,15 @@ public record StageAssessment(
         List<Application> applications,
         @JsonInclude(JsonInclude.Include.NON_NULL)
                 @JsonPropertyDescription("What a stage that passed has not checked.")
-                @Nullable List<CodedWarning> codedWarnings) {
+                @Nullable List<CodedWarning> codedWarnings,
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+                @JsonPropertyDescription("Present if the default guards stop the stage.")
+                @Nullable Blame blame) {
+    /** The application whose canary has stopped a stage. */
+    public record Blame(
+            String application,
+            @JsonPropertyDescription("Whether the harm may be what the writer wants.") boolean mayBeIntended) {}
+
     /** The result for one application. */
     public record Application(
             String application,

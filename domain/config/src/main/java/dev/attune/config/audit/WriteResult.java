@@ -1,6 +1,8 @@
 package dev.attune.config.audit;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.attune.config.record.Digits;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
@@ -16,11 +18,13 @@ import org.jspecify.annotations.Nullable;
  * commit, and is removed with them. Its size does not depend on the number of instances.
  *
  * @param timeMillis when the outcome was decided, in epoch milliseconds
- * @param rollout the rollout that decides it; 0 for none. If that is in progress, the final result goes under the revision that stored this one
+ * @param rollout the rollout that decides it; 0 for none. If it has taken the write over, an earlier version puts the final result under the revision that stored this one
  * @param reason why it failed, or a warning; empty for none
  * @param delivery how many instances applied it, on which a key is not in effect, and which did not respond; empty if unknown
  * @param applications the applications whose instances it affected, also through imports
  * @param truncated whether it affected more applications; null if the list is short, or an earlier version has stored it
+ * @param tests oldest first
+ * @param stop null unless the write was stopped. Earlier versions store neither this nor the tests
  */
 public record WriteResult(
         Outcome outcome,
@@ -29,7 +33,9 @@ public record WriteResult(
         String reason,
         String delivery,
         List<String> applications,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean truncated) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean truncated,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<TestRecord> tests,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StopRecord stop) {
     private static final String FOLDER = "audit/result/";
     private static final int APPLICATIONS_MAX = 1_000;
     // Earlier versions cut the list at this size, and do not record that.
@@ -45,7 +51,13 @@ public record WriteResult(
                 reason,
                 delivery,
                 all.subList(0, Math.min(all.size(), APPLICATIONS_MAX)),
-                all.size() < UNMARKED_APPLICATIONS_MAX ? null : all.size() > APPLICATIONS_MAX);
+                all.size() < UNMARKED_APPLICATIONS_MAX ? null : all.size() > APPLICATIONS_MAX,
+                List.of(),
+                null);
+    }
+
+    public WriteResult with(List<TestRecord> all, @Nullable StopRecord end) {
+        return new WriteResult(outcome, timeMillis, rollout, reason, delivery, applications, truncated, all, end);
     }
 
     public boolean mayLackApplications() {

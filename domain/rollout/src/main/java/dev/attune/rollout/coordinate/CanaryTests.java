@@ -15,6 +15,7 @@ import dev.attune.rollout.record.Target;
 import dev.attune.rollout.record.TargetCause;
 import dev.attune.rollout.record.TargetPlacement;
 import dev.attune.rollout.record.VerdictCause;
+import dev.attune.rollout.record.VerdictRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +104,7 @@ final class CanaryTests {
         return Optional.ofNullable(input.verdict())
                 .filter(each -> each.step() == record.step() && Double.isFinite(each.score()))
                 .filter(each -> each.cause() == cause)
-                .map(each -> cause.readDetail(each.reason()));
+                .map(VerdictRecord::detail);
     }
 
     /** A process that gives up because of a value looks like a job that has finished, but jobs also finish without the value. */

@@ -67,7 +67,7 @@ public record InstanceProgress(
     }
 
     public TargetCause cause() {
-        return TargetCause.decode(state, reason);
+        return StoredReasons.readTargetCause(state, reason);
     }
 
     /** Returns whether the instance gets releases without votes or confirmations. {@code APPLIED} then means that one was delivered. */

@@ -14,6 +14,7 @@ import java.util.Optional;
  * rollout/{environment}/record/{n}                             the record
  * rollout/{environment}/instance/{n}/{application}/{id}        one targeted instance
  * rollout/{environment}/verdict/{n}                            the latest verdict of the guards
+ * rollout/{environment}/write/{n}                              the number of the write, if the rollout took it over
  * rollout/{environment}/guards/{n}                             the text of the guards
  * rollout/{environment}/guards/{n}/first                       the guards of a protected stage before a policy's stages
  * rollout/{environment}/evidence/{n}/{step}                    the guards' last measurements in a step
@@ -40,6 +41,11 @@ public final class RolloutKeys {
 
     public static Bytes verdict(String environment, long number) {
         return SystemKeys.of(folder(environment) + "verdict/" + digits(number));
+    }
+
+    /** Returns the key for the number of a write that was stored before its rollout. Any other rollout was created by its write. */
+    public static Bytes write(String environment, long number) {
+        return SystemKeys.of(folder(environment) + "write/" + digits(number));
     }
 
     /** Returns the key for the text of a rollout's guards. */

@@ -63,7 +63,7 @@ public record RolloutRecord(
     }
 
     public StepCause cause() {
-        return StepCause.decode(reason);
+        return StoredReasons.readStepCause(reason);
     }
 
     /** Returns whether this is a protected write between two tests, whose value no instance has. */

@@ -1,7 +1,5 @@
 package dev.attune.rollout.record;
 
-import java.util.stream.Stream;
-
 /** Why a rollout is at its present step. Wire-stable, and stored like a {@link TargetCause}. */
 public enum StepCause {
     /** An operator has paused the rollout, and not the server. */
@@ -16,6 +14,8 @@ public enum StepCause {
     CANARY_IDLE("the test begins again, because "),
     /** A protected write is rolled back without evidence against it. */
     UNTESTED("it could not be tested: "),
+    /** A protected write has passed a stage that proves little. */
+    NOT_JUDGED(VerdictCause.UNJUDGED.encode("")),
     /** No decision depends on the reason. */
     OTHER("");
 
@@ -28,12 +28,5 @@ public enum StepCause {
     /** Returns the reason to store for this cause. A detail may be appended. */
     public String encode() {
         return stored;
-    }
-
-    static StepCause decode(String reason) {
-        return Stream.of(values())
-                .filter(each -> reason.startsWith(each.stored))
-                .findFirst()
-                .orElseThrow();
     }
 }

@@ -1,12 +1,11 @@
 package dev.attune.rollout.record;
 
 import dev.attune.model.rollout.Answer;
-import java.util.List;
 
 /**
  * Why a target is in its state. Decisions use this type, and never the wording of a reason.
  *
- * <p>Wire-stable: a cause is stored as the start of the reason.
+ * <p>Wire-stable: a cause is stored as the start of the reason, which only {@link StoredReasons} reads.
  */
 public enum TargetCause {
     /** It stopped in an orderly way. */
@@ -38,8 +37,6 @@ public enum TargetCause {
     /** No decision depends on the reason. */
     OTHER("");
 
-    private static final List<TargetCause> ALL = List.of(values());
-
     private final String stored;
 
     TargetCause(String stored) {
@@ -49,15 +46,6 @@ public enum TargetCause {
     /** Returns the reason to store for this cause. A detail may be appended. */
     public String encode() {
         return stored;
-    }
-
-    /** The reason of a rejection or a failure is the application's own text, so it has no cause. */
-    static TargetCause decode(InstanceState state, String reason) {
-        if (reason.isEmpty() || state == InstanceState.REJECTED || state == InstanceState.FAILED) return OTHER;
-        return ALL.stream()
-                .filter(each -> reason.startsWith(each.stored))
-                .findFirst()
-                .orElseThrow();
     }
 
     public boolean isOrderlyStop() {

@@ -1,7 +1,5 @@
 package dev.attune.rollout.record;
 
-import java.util.stream.Stream;
-
 /** What a verdict means beyond its judgement. Wire-stable, and stored like a {@link TargetCause}. */
 public enum VerdictCause {
     /** The guards did not run to their end, so the verdict is undecided. */
@@ -28,18 +26,5 @@ public enum VerdictCause {
     /** Returns the reason to store for this cause. */
     public String encode(String detail) {
         return stored + detail;
-    }
-
-    /** Returns the detail of a reason that has this cause. */
-    public String readDetail(String reason) {
-        return reason.substring(stored.length());
-    }
-
-    /** Returns the cause of the reason that is stored in a verdict or its evidence. */
-    public static VerdictCause decode(String reason) {
-        return Stream.of(values())
-                .filter(each -> reason.startsWith(each.stored))
-                .findFirst()
-                .orElseThrow();
     }
 }

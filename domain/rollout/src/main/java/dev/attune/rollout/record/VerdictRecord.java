@@ -24,7 +24,12 @@ public record VerdictRecord(long step, Judgement judgement, double score, String
     }
 
     public VerdictCause cause() {
-        return VerdictCause.decode(reason);
+        return StoredReasons.readVerdictCause(reason);
+    }
+
+    /** Returns the reason without the words of its cause. */
+    public String detail() {
+        return StoredReasons.readVerdictDetail(reason);
     }
 
     /**

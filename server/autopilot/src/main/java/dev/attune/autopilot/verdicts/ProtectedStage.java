@@ -1,15 +1,19 @@
 package dev.attune.autopilot.verdicts;
 
+import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.autopilot.signals.LeaderSignalStore;
 import dev.attune.autopilot.signals.LeaderSurvey;
 import dev.attune.autopilot.signals.LeaderTraffic;
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.config.instance.InstanceScope;
+import dev.attune.config.record.Excerpts;
+import dev.attune.health.canary.CanaryEffect;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.CanaryJudge.Decision;
 import dev.attune.health.canary.CanaryJudge.Result;
 import dev.attune.health.canary.CanaryRule;
 import dev.attune.health.guards.StageReview;
+import dev.attune.health.work.Period;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.Rollout;
@@ -24,12 +28,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Combines the {@link CanaryJudge}s of the applications that one protected write affects. Not thread-safe. */
 final class ProtectedStage {
@@ -42,6 +48,9 @@ final class ProtectedStage {
     private long startMillis = Long.MAX_VALUE;
     // The reason of the rollback if the latest failure proves harm.
     private String stop = "";
+    // Whether the effect of that failure may be intended.
+    private boolean mayBeIntended;
+    private StageAssessment.@Nullable Blame blame;
 
     ProtectedStage(LeaderSignalStore signals) {
         this.traffic = new LeaderTraffic(signals);
@@ -62,6 +71,7 @@ final class ProtectedStage {
             long changedMillis,
             long nowMillis) {
         RolloutRecord record = rollout.record();
+        blame = null;
         if (reviews.isEmpty()) return verdict(record, Judgement.UNDECIDED, "no instance has the release yet");
         Steps steps = traffic.steps();
         // The time that a canary takes to restart does not count, and neither does that of an earlier test.
@@ -92,17 +102,28 @@ final class ProtectedStage {
         VerdictRecord verdict = combine(rollout, decisions, worst, canaries);
         if (verdict.judgement() != Judgement.FAILED) return verdict;
         // Only the time of the test shows whether its effect may be intended.
-        stop = ask(
+        stop = verdict.reason();
+        mayBeIntended = ask(
                 record,
                 worst,
                 nowMillis,
-                (judge, log) -> StageAdvice.addTo(verdict.reason(), record, log, canaries, steps.at(changedMillis)));
-        return rollout.allowsSecondTest() ? verdict : verdict(record, Judgement.FAILED, stop);
+                (judge, log) -> CanaryEffect.mayBeIntended(
+                        Period.sum(log.readSince(steps.at(changedMillis) + 1)),
+                        canaries,
+                        log.readReference(log.step()).stepSeconds()));
+        blame = new StageAssessment.Blame(worst.application(), mayBeIntended);
+        return verdict;
+    }
+
+    /** Returns whom the latest verdict blames; empty unless it fails a test or gives up. */
+    Optional<StageAssessment.Blame> findBlame() {
+        return Optional.ofNullable(blame);
     }
 
     /** Returns the verdict on a write whose value is withdrawn. */
     VerdictRecord awaitRecovery(Rollout rollout, ComparisonGroups sides, long withdrawnMillis, long nowMillis) {
         RolloutRecord record = rollout.record();
+        blame = null;
         startMillis = Long.MAX_VALUE;
         long step = traffic.steps().at(withdrawnMillis);
         SortedMap<SignalScope, Decision> decisions = new TreeMap<>();
@@ -146,6 +167,8 @@ final class ProtectedStage {
         RolloutRecord record = rollout.record();
         Decision decision = decisions.getOrDefault(worst, new Decision(Result.WAITING, ""));
         String canary = "the canary " + worst.application() + "/" + String.join(", ", canaries);
+        if (decision.result() == Result.FAILED || decision.result() == Result.UNTESTED)
+            blame = new StageAssessment.Blame(worst.application(), decision.result() == Result.FAILED && mayBeIntended);
         return switch (decision.result()) {
             case PASSED -> verdict(record, Judgement.PASSED, "no guard found a problem");
             case NOT_JUDGED -> verdict(record, Judgement.PASSED, describeGaps(decisions));
@@ -163,7 +186,8 @@ final class ProtectedStage {
                 yield verdict(
                         record,
                         Judgement.UNDECIDED,
-                        VerdictCause.UNTESTED.encode(StageAdvice.addRepetition(why, record)));
+                        VerdictCause.UNTESTED.encode(Excerpts.truncate(why, RolloutRecord.REASON_MAX / 4)
+                                + ". That may have another cause"));
             }
             case DOUBT ->
                 verdict(record, Judgement.FAILED, VerdictCause.DOUBT.encode("on " + canary + ": " + decision.reason()));

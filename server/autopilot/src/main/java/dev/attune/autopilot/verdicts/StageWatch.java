@@ -466,6 +466,7 @@ final class StageWatch {
                 .put("changed", Instant.ofEpochMilli(changedAtMillis).toString());
         ArrayNode applications = json.putArray("applications");
         shown.applications().forEach(applications::add);
+        protection.findBlame().ifPresent(blame -> json.putPOJO("blame", blame));
         if (judgement == Judgement.PASSED && !warnings.isEmpty())
             json.putPOJO("codedWarnings", warnings.stream().limit(WARNINGS_MAX).toList());
         return Json.write(json);

@@ -3,6 +3,7 @@ package dev.attune.autopilot.verdicts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.autopilot.signals.SimulatedCompany;
+import dev.attune.rollout.record.StoredReasons;
 import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.signals.series.Steps;
@@ -22,7 +23,7 @@ class StageWatchTest {
             company.step();
             assertThat(release.isDecided()).isFalse();
             assertThat(release.reason())
-                    .matches(reason -> VerdictCause.decode(reason) == VerdictCause.UNEVALUATED)
+                    .matches(reason -> StoredReasons.readVerdictCause(reason) == VerdictCause.UNEVALUATED)
                     .contains("more than 10 seconds", "CPU time")
                     .doesNotContain("fewer points");
         }

@@ -160,7 +160,7 @@ public final class OpenWrites {
             conditions.add(Compare.modRevisionIs(key, stored.modRevision()));
             List<Operation> writes = new ArrayList<>(part.writes());
             writes.add(Operation.Delete.of(key));
-            WriteResults.planTakeover(part.writes(), stored.createRevision()).ifPresent(writes::add);
+            writes.addAll(WriteResults.planTakeover(part.writes(), stored.createRevision()));
             // A reached list limit must not prevent a write from being resolved.
             if (!store.runWithoutListLimit(new Operation.Txn(conditions, writes, List.of()))
                     .succeeded()) throw view.outdated();

@@ -1,8 +1,10 @@
 package dev.attune.services.outcomes;
 
+import dev.attune.config.audit.StopRecord;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.config.audit.WriteResult.Outcome;
 import dev.attune.config.record.Excerpts;
+import dev.attune.config.record.Records;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.record.Phase;
@@ -11,8 +13,6 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.rules.RolloutReasons;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import java.util.List;
 import java.util.Optional;
@@ -44,21 +44,38 @@ public final class WriteResults {
                 listApplications(reports));
     }
 
-    /** Plans the result of a rollout that ends. Its record was created at the revision of its write. */
-    public static Optional<Operation> planEnd(KeyspaceClient store, RolloutRecord ended, FleetTally reports) {
-        return store.one(RolloutKeys.record(ended.environment(), ended.number()), ReadLevel.STALE)
-                .map(stored -> of(ended, reports).store(stored.createRevision()));
+    /** Returns the number of the write that a rollout delivers; 0 if the rollout is gone. */
+    public static long findWrite(StoreView view, String environment, long rollout) {
+        return view.get(RolloutKeys.write(environment, rollout))
+                .map(stored -> Records.read(stored.value(), Long.class))
+                .or(() -> view.get(RolloutKeys.record(environment, rollout)).map(KeyValue::createRevision))
+                .orElse(0L);
+    }
+
+    /** Returns the result of a rollout in its present phase, with the tests and the stop that are stored for its write. */
+    public static WriteResult complete(StoreView view, long write, RolloutRecord rollout, FleetTally reports) {
+        WriteResult result = of(rollout, reports);
+        return view.get(WriteResult.key(write))
+                .map(stored -> WriteResult.decode(stored.value()))
+                .filter(stored -> stored.rollout() == rollout.number())
+                .map(stored -> result.with(stored.tests(), stored.stop()))
+                .orElse(result);
     }
 
     /** Plans the result of the checked write of a revision, which these operations turn into a rollout. */
-    public static Optional<Operation> planTakeover(List<Operation> operations, long revision) {
+    public static List<Operation> planTakeover(List<Operation> operations, long revision) {
         for (Operation each : operations)
             if (each instanceof Operation.Put put
                     && RolloutKeys.all().contains(put.key())
-                    && RolloutKeys.parse(put.key()).orElse(null) instanceof RolloutKeys.Address.OfRecord)
-                return Optional.of(of(RolloutRecordCodec.decodeRecord(put.value()), NO_REPORTS)
-                        .store(revision));
-        return Optional.empty();
+                    && RolloutKeys.parse(put.key()).orElse(null) instanceof RolloutKeys.Address.OfRecord) {
+                RolloutRecord rollout = RolloutRecordCodec.decodeRecord(put.value());
+                StopRecord stop = rollout.phase().isFailure() ? StopRecord.of(StopRecord.Cause.FAILURE, "") : null;
+                return List.of(
+                        of(rollout, NO_REPORTS).with(List.of(), stop).store(revision),
+                        Operation.Put.of(
+                                RolloutKeys.write(rollout.environment(), rollout.number()), Records.write(revision)));
+            }
+        return List.of();
     }
 
     /**
@@ -76,6 +93,7 @@ public final class WriteResults {
         WriteResult result = WriteResult.decode(stored.value());
         return result.outcome() == Outcome.IN_PROGRESS
                 ? read(view, environment, stored.modRevision(), result.rollout())
+                        .map(now -> now.stop() == null ? now.with(result.tests(), null) : now)
                 : Optional.of(result);
     }
 

@@ -1,7 +1,6 @@
 package dev.attune.services.pipeline;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.attune.api.rollouts.IntentAdvice;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.format.Document;
 import dev.attune.config.record.Excerpts;
@@ -24,16 +23,16 @@ import dev.attune.rollout.coordinate.StopCause;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.StoredReasons;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.memory.NodeLimits;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param before the release without the edit; 0 if the file was absent
  * @param after the release with the edit; 0 for a deletion
  * @param origin who or what stopped it and why, as part of a sentence
- * @param stopper null unless a rollout was stopped; see {@link #findStopper}
+ * @param stopper null unless a rollout was stopped or a write was undone; see {@link #findStopper}
  * @param advice the command that repeats the write; null if none is advised
  */
 public record StoppedWrite(
@@ -59,7 +58,6 @@ public record StoppedWrite(
     // The records must not make a large rollback exceed the size of a transaction.
     private static final int ALL_REASONS_LENGTH_MAX = 100_000;
     private static final int PASSED_MAX = 2_000;
-    private static final Pattern BY_STAGE = Pattern.compile("from rollout \\d+, \"it was stopped on the canary ");
 
     /** How the write was stopped. A refusal names the first kind, which is the likely cause of the others. */
     public enum Kind {
@@ -92,11 +90,11 @@ public record StoppedWrite(
         return new StoppedWrite(file, kind, before, after, origin, null, null);
     }
 
-    /** An undo, and a record of an earlier version, have only their origin. */
+    /** A record of an earlier version may have only its origin. */
     Stopper findStopper() {
         if (stopper != null) return stopper;
-        if (kind == Kind.UNDO && origin.startsWith("by " + WriteRecord.UNDO_AUTHOR)) return Stopper.ATTUNE;
-        return kind == Kind.ROLLOUT && BY_STAGE.matcher(origin).lookingAt() ? Stopper.STAGE : Stopper.PERSON;
+        if (kind == Kind.UNDO && StoredReasons.namesAuthor(origin, WriteRecord.UNDO_AUTHOR)) return Stopper.ATTUNE;
+        return kind == Kind.ROLLOUT && StoredReasons.namesStage(origin) ? Stopper.STAGE : Stopper.PERSON;
     }
 
     private static Stopper toStopper(RolloutRecord rollout, StopCause cause) {
@@ -124,34 +122,39 @@ public record StoppedWrite(
 
     /** Returns the writes that record rollouts, for the transaction that stops them. Blocks. */
     public static List<Operation> planRecords(StoreView view, List<RolloutRecord> stopped, StopCause cause) {
-        return planRecords(view, stopped, cause, Set.of());
+        Set<FileMove> recorded = new HashSet<>();
+        return stopped.stream()
+                .flatMap(each -> list(view, each, cause, Set.of(), null))
+                .filter(each -> recorded.add(new FileMove(each.file, each.before, each.after)))
+                .map(StoppedWrite::store)
+                .toList();
     }
 
-    /** @param harmed the applications whose files are recorded, with those that they import; empty for all */
+    /**
+     * @param harmed the applications whose files are recorded, with those that they import; empty for all
+     * @param advice the command that repeats the write; null if none is advised
+     */
     public static List<Operation> planRecords(
-            StoreView view, List<RolloutRecord> stopped, StopCause cause, Set<String> harmed) {
-        List<Operation> writes = new ArrayList<>();
-        Set<FileMove> recorded = new HashSet<>();
-        for (RolloutRecord rollout : stopped) {
-            String origin = "from rollout " + rollout.number()
-                    + quote(
-                            IntentAdvice.strip(rollout.reason()),
-                            rollout.plan().files().size());
-            for (FileMove planned : OwnStops.selectUsed(view, rollout, harmed))
-                findMove(view, rollout, planned)
-                        .filter(recorded::add)
-                        .ifPresent(move -> writes.add(new StoppedWrite(
-                                        move.file(),
-                                        cause == StopCause.OVERRIDE ? Kind.OVERRIDDEN : Kind.ROLLOUT,
-                                        move.before(),
-                                        move.after(),
-                                        origin,
-                                        toStopper(rollout, cause),
-                                        IntentAdvice.findCommand(rollout.reason())
-                                                .orElse(null))
-                                .store()));
-        }
-        return writes;
+            StoreView view, RolloutRecord stopped, StopCause cause, Set<String> harmed, @Nullable String advice) {
+        return list(view, stopped, cause, harmed, advice)
+                .map(StoppedWrite::store)
+                .toList();
+    }
+
+    private static Stream<StoppedWrite> list(
+            StoreView view, RolloutRecord rollout, StopCause cause, Set<String> harmed, @Nullable String advice) {
+        String origin = "from rollout " + rollout.number()
+                + quote(rollout.reason(), rollout.plan().files().size());
+        return OwnStops.selectUsed(view, rollout, harmed).stream()
+                .flatMap(planned -> findMove(view, rollout, planned).stream())
+                .map(move -> new StoppedWrite(
+                        move.file(),
+                        cause == StopCause.OVERRIDE ? Kind.OVERRIDDEN : Kind.ROLLOUT,
+                        move.before(),
+                        move.after(),
+                        origin,
+                        toStopper(rollout, cause),
+                        advice));
     }
 
     /** Returns a rollout's move with the writes that were merged since; empty for the trial of a policy, which comes from no source. */
@@ -193,7 +196,15 @@ public record StoppedWrite(
                     origin);
         else if (reversal.undone() == null)
             stop = ofReplacement(move.file(), Kind.ROLLBACK, reversal.restored(), move.before(), origin);
-        else stop = ofReplacement(move.file(), Kind.UNDO, reversal.restored(), reversal.undone(), origin);
+        else
+            stop = new StoppedWrite(
+                    move.file(),
+                    Kind.UNDO,
+                    reversal.restored(),
+                    reversal.undone(),
+                    origin,
+                    metadata.author().equals(WriteRecord.UNDO_AUTHOR) ? Stopper.ATTUNE : Stopper.PERSON,
+                    null);
         return Optional.of(stop.store());
     }
 

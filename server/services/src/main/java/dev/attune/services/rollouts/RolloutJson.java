@@ -20,7 +20,10 @@ import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.StepCause;
+import dev.attune.rollout.record.StoredReasons;
 import dev.attune.rollout.record.VerdictCause;
+import dev.attune.services.outcomes.WriteCourses;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,7 +66,9 @@ public final class RolloutJson {
                         record.at().stage() + 1,
                         record.paused(),
                         record.phase().isEnd(),
-                        reason),
+                        reason,
+                        record.cause() == StepCause.OTHER ? null : WriteCourses.toWord(record.cause()),
+                        record.isWithdrawn() ? true : null),
                 plan.author(),
                 plan.message(),
                 targets,
@@ -118,7 +123,7 @@ public final class RolloutJson {
     }
 
     /** Returns the rollout with the number of targets in each state. */
-    static RolloutResponse toResponse(Rollout rollout, List<StageAssessment> assessments) {
+    static RolloutResponse toResponse(Rollout rollout, DeliveredWrite write, List<StageAssessment> assessments) {
         Map<String, Integer> states = new LinkedHashMap<>();
         rollout.targets().values().stream()
                 .map(each -> each.progress().state())
@@ -134,6 +139,8 @@ public final class RolloutJson {
                 : rollout.targets().size();
         return new RolloutResponse(
                 toInfo(rollout.record(), targets, findReason(rollout.record(), assessments)),
+                positiveOrNull(write.number()),
+                write.course(),
                 states,
                 inactive.isEmpty() ? null : new RolloutResponse.NotInEffect(inactive.size(), inactive.get(0)),
                 emptyToNull(assessments),
@@ -155,7 +162,7 @@ public final class RolloutJson {
         return assessments.stream()
                 .filter(each -> each.step() == record.step() && !record.paused())
                 .map(StageAssessment::reason)
-                .filter(each -> VerdictCause.decode(each) == VerdictCause.UNEVALUATED)
+                .filter(each -> StoredReasons.readVerdictCause(each) == VerdictCause.UNEVALUATED)
                 .findFirst()
                 .orElse(record.reason());
     }

@@ -358,6 +358,11 @@ public final class RolloutOperations {
         return Rollout.decode(record.keyValues().get(0), read.keyValues());
     }
 
+    /** Returns the write of a rollout that was just read or stored on this node. */
+    DeliveredWrite readWrite(RolloutRecord record) {
+        return transactions.read(ReadLevel.STALE, view -> DeliveredWrite.read(view, record));
+    }
+
     /** Returns the guard assessments of a rollout's stages, ordered by step. */
     List<StageAssessment> evidence(RolloutRecord record) {
         return reads.range(RolloutKeys.evidence(record.environment(), record.number()), ReadLevel.STALE).stream()

@@ -57,6 +57,7 @@ final class RolloutRetention {
         for (EndedRollout each : surplus.limit(AT_ONCE).toList()) {
             deletes.addAll(details(each));
             deletes.add(Operation.Delete.of(RolloutKeys.record(each.environment(), each.number())));
+            deletes.add(Operation.Delete.of(RolloutKeys.write(each.environment(), each.number())));
             deletes.add(Operation.Delete.of(RolloutKeys.verdict(each.environment(), each.number())));
             deletes.add(Operation.Delete.of(RolloutKeys.guards(each.environment(), each.number())));
             deletes.add(Operation.Delete.of(RolloutKeys.firstGuards(each.environment(), each.number())));

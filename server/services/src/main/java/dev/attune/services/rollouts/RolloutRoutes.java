@@ -8,6 +8,7 @@ import dev.attune.api.rollouts.RolloutInstanceList;
 import dev.attune.api.rollouts.RolloutList;
 import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.api.rollouts.StartRolloutRequest;
+import dev.attune.api.rollouts.WriteCourse;
 import dev.attune.config.instance.FleetView;
 import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
@@ -120,7 +121,18 @@ public final class RolloutRoutes implements Routes {
     private CompletableFuture<Reply> respondToStart(Request request, RolloutRecord record, long wait) {
         Principal caller = request.principal();
         return wait == 0
-                ? Reply.json(201, new RolloutResponse(RolloutJson.record(record), null, null, null, null, null, null))
+                ? Reply.json(
+                                201,
+                                new RolloutResponse(
+                                        RolloutJson.record(record),
+                                        rollouts.readWrite(record).number(),
+                                        WriteCourse.NONE,
+                                        null,
+                                        null,
+                                        null,
+                                        null,
+                                        null,
+                                        null))
                         .now()
                 : afterStep(
                         request,
@@ -129,7 +141,9 @@ public final class RolloutRoutes implements Routes {
                         () -> Reply.json(
                                 201,
                                 RolloutJson.toResponse(
-                                        rollouts.get(caller, record.environment(), record.number()), List.of())));
+                                        rollouts.get(caller, record.environment(), record.number()),
+                                        rollouts.readWrite(record),
+                                        List.of())));
     }
 
     /** Waits for a rollout without holding a thread, and then computes the response. */
@@ -156,7 +170,10 @@ public final class RolloutRoutes implements Routes {
         Principal caller = request.principal();
         Supplier<Reply> show = () -> {
             Rollout now = rollouts.get(caller, environment(request), number(request));
-            return Reply.json(200, RolloutJson.toResponse(now, rollouts.evidence(caller, now.record())));
+            return Reply.json(
+                    200,
+                    RolloutJson.toResponse(
+                            now, rollouts.readWrite(now.record()), rollouts.evidence(caller, now.record())));
         };
         return wait == 0 ? request.onWorker(show) : afterStep(request, number(request), after, show);
     }

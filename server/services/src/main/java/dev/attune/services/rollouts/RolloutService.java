@@ -85,6 +85,11 @@ public final class RolloutService {
         return rollouts.awaitStep(environment, number, after, millis);
     }
 
+    /** Returns the write of a rollout that the caller has just read or started. */
+    DeliveredWrite readWrite(RolloutRecord record) {
+        return rollouts.readWrite(record);
+    }
+
     /** Returns the guard assessments of a rollout's stages, ordered by step. */
     public List<StageAssessment> evidence(Principal caller, RolloutRecord record) {
         return rollouts.evidence(requireAllowed(caller, Verb.READ, record));

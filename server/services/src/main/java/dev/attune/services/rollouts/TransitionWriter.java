@@ -1,6 +1,5 @@
 package dev.attune.services.rollouts;
 
-import dev.attune.api.rollouts.IntentAdvice;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.Cohort;
 import dev.attune.config.release.FileKeys;
@@ -25,21 +24,17 @@ import dev.attune.rollout.coordinate.RolloutControl;
 import dev.attune.rollout.coordinate.StopCause;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
-import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
-import dev.attune.rollout.rules.FleetTally;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.outcomes.RolloutScanner;
-import dev.attune.services.outcomes.WriteResults;
-import dev.attune.services.pipeline.StoppedWrite;
 import dev.attune.store.StagedTxn;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -199,7 +194,10 @@ final class TransitionWriter {
 
     private KeyspaceClient.Done writeMove(
             Rollout rollout, Transition.Move move, List<Transition.Part> parts, String who) {
-        RolloutRecord next = addAdvice(move);
+        MoveRecorder.Recorded recorded = new Transactions(reads)
+                .read(ReadLevel.atLeast(rollout.recordRevision()), view -> new MoveRecorder(view, rollout, move)
+                        .plan(who));
+        RolloutRecord next = recorded.next();
         Optional<Transition.Part> ended = changes.ended(next);
         List<Transition.Part> all = new ArrayList<>(parts);
         ended.ifPresent(all::add);
@@ -210,43 +208,12 @@ final class TransitionWriter {
         // An ordinary write has recorded its file, but a change has not.
         if (next.phase().isEnd() && !(isRoutine(next) && next.plan().change().isEmpty()))
             records.addAll(audit.recordFiles(next.plan().author(), next, describeMove(rollout.record(), next)));
-        if (next.phase().isEnd())
-            WriteResults.planEnd(reads, next, FleetTally.of(rollout)).ifPresent(records::add);
-        StopCause cause = move.cause();
-        if (cause != null && cause.blocksRetry())
-            records.addAll(new Transactions(reads)
-                    .read(
-                            ReadLevel.atLeast(rollout.recordRevision()),
-                            view -> StoppedWrite.planRecords(
-                                    view, List.of(next), cause, listHarmed(rollout, next, cause))));
+        records.addAll(recorded.writes());
         all.add(new Transition.Part(List.of(), records));
         Operation.Txn txn = move.with(next).txn(rollout, all);
         KeyspaceClient.Done done = reads.runWithoutListLimit(txn);
         if (done.succeeded()) reportMove(rollout.record(), next);
         return done;
-    }
-
-    private static boolean stopsProtectedWrite(RolloutRecord next, @Nullable StopCause cause) {
-        return next.kind() == RolloutKind.PROTECTED_WRITE && (cause == StopCause.GUARD || cause == StopCause.FAILURE);
-    }
-
-    /** Returns the move's record. The guards name the command that repeats a write, but a rollback can also be decided without them. */
-    private static RolloutRecord addAdvice(Transition.Move move) {
-        RolloutRecord next = move.next();
-        if (!stopsProtectedWrite(next, move.cause())
-                || IntentAdvice.findCommand(next.reason()).isPresent()) return next;
-        return next.withReason(IntentAdvice.append(
-                Excerpts.truncate(next.reason(), RolloutRecord.REASON_MAX / 2),
-                IntentAdvice.retestRollout(next.environment(), next.number())));
-    }
-
-    /** Returns the applications that have stopped a protected write, whose reason names their instances; empty if that is not known. */
-    private static Set<String> listHarmed(Rollout rollout, RolloutRecord next, StopCause cause) {
-        if (!stopsProtectedWrite(next, cause)) return Set.of();
-        return rollout.targets().keySet().stream()
-                .filter(each -> next.reason().contains(each.toString()))
-                .map(InstanceRef::application)
-                .collect(Collectors.toSet());
     }
 
     /** Returns whether this is a step of an ordinary write that goes well, which the logs omit. */

@@ -23,7 +23,6 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.files.StoredPointers;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.outcomes.WriteResults;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.ReleaseGate;
 import dev.attune.services.pipeline.StoppedWrite;
@@ -144,7 +143,7 @@ final class WriteEnding {
             RolloutRecord running = RolloutRecordCodec.decodeRecord(stored.value());
             if (running.phase() != Phase.QUEUED) running.plan().files().forEach(each -> files.add(each.file()));
             RolloutRecord ended = toReplaced(running, reason);
-            parts.add(planEnd(stored, ended, plan.metadata().author()));
+            parts.add(planEnd(view, stored, ended, plan.metadata().author()));
             if (!running.phase().isUndo()) stopped.add(ended);
         }
         parts.add(new Transition.Part(List.of(), StoppedWrite.planRecords(view, stopped, StopCause.PERSON)));
@@ -175,14 +174,14 @@ final class WriteEnding {
                 audit.millis());
     }
 
-    private Transition.Part planEnd(KeyValue stored, RolloutRecord ended, String author) {
+    private Transition.Part planEnd(StoreView view, KeyValue stored, RolloutRecord ended, String author) {
         Bytes key = stored.key();
         List<Transition.Part> parts = new ArrayList<>();
         parts.add(new Transition.Part(
                 List.of(Compare.modRevisionIs(key, stored.modRevision())),
                 List.of(
                         Operation.Put.of(key, RolloutRecordCodec.encode(ended)),
-                        WriteResults.of(ended, WriteResults.NO_REPORTS).store(stored.createRevision()))));
+                        MoveRecorder.planReplaced(view, ended, author))));
 
         changes.ended(ended).ifPresent(parts::add);
         parts.add(recordEnd(author, ended));

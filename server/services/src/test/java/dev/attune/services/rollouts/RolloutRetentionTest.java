@@ -2,6 +2,7 @@ package dev.attune.services.rollouts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.api.rollouts.WriteCourse;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -57,7 +58,9 @@ final class RolloutRetentionTest {
     void rolloutWhoseTargetsWereRemoved_stillShowsTheirNumber() {
         Rollout old = new Rollout(at(1, Phase.COMMITTED, 1), 1, new TreeMap<>());
 
-        assertThat(Json.write(RolloutJson.toResponse(old, List.of())).toUtf8()).contains("\"targets\":1,");
+        assertThat(Json.write(RolloutJson.toResponse(old, new DeliveredWrite(1, WriteCourse.NONE), List.of()))
+                        .toUtf8())
+                .contains("\"targets\":1,");
     }
 
     @Test

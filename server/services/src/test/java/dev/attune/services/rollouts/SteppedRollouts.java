@@ -1,7 +1,9 @@
 package dev.attune.services.rollouts;
 
+import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
+import dev.attune.http.Json;
 import dev.attune.http.RouteTable;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
@@ -40,6 +42,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Moves rollouts on by hand: the real coordinator and the real transactions, with instances that answer at once. */
 public final class SteppedRollouts {
@@ -133,6 +136,20 @@ public final class SteppedRollouts {
         run(Operation.Put.of(
                 RolloutKeys.verdict(environment, number),
                 RolloutRecordCodec.encode(new VerdictRecord(record.step(), judgement, 1, reason))));
+    }
+
+    /** Stores a verdict with its evidence, as the default guards do. The blame is null unless they stop the stage. */
+    public void judge(
+            String environment,
+            long number,
+            VerdictRecord.Judgement judgement,
+            String reason,
+            StageAssessment.@Nullable Blame blame) {
+        RolloutRecord record = record(environment, number);
+        var evidence = new StageAssessment(
+                record.step(), record.at().stage() + 1, judgement.name(), reason, "", "", List.of(), null, blame);
+        run(Operation.Put.of(RolloutKeys.evidence(environment, number, record.step()), Json.write(evidence)));
+        judge(environment, number, judgement, reason);
     }
 
     public RolloutRecord record(String environment, long number) {

@@ -3,6 +3,7 @@ package dev.attune.services.rollouts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.api.rollouts.StageAssessment;
+import dev.attune.api.rollouts.WriteCourse;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.FileMove;
@@ -55,8 +56,11 @@ class UnevaluatedGuardsTest {
     }
 
     private String readReason(long step, String reason) {
-        var assessment = new StageAssessment(step, 1, "UNDECIDED", reason, "", "", List.of(), null);
-        return RolloutJson.toResponse(new Rollout(stage, 1, new TreeMap<>()), List.of(assessment))
+        var assessment = new StageAssessment(step, 1, "UNDECIDED", reason, "", "", List.of(), null, null);
+        return RolloutJson.toResponse(
+                        new Rollout(stage, 1, new TreeMap<>()),
+                        new DeliveredWrite(1, WriteCourse.NONE),
+                        List.of(assessment))
                 .info()
                 .progress()
                 .reason();

@@ -83,7 +83,8 @@ final class ErasurePlanner {
     /** The folders whose keys continue with {@code ENV}, and end with the id of a change. */
     private static final List<String> TRACKING_FOLDERS = List.of("apply/change", "promote/change", "promote/source");
     /** The folders of {@link RolloutKeys}. The counter stays, so that no number is used again. */
-    private static final List<String> ROLLOUT_FOLDERS = List.of("evidence", "guards", "instance", "verdict", "record");
+    private static final List<String> ROLLOUT_FOLDERS =
+            List.of("evidence", "guards", "instance", "verdict", "write", "record");
 
     private final StoreView view;
     private final ErasureWriter writer;

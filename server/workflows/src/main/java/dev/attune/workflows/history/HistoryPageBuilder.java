@@ -17,6 +17,7 @@ import dev.attune.services.changes.UndoneWrites;
 import dev.attune.services.imports.ImportGraph;
 import dev.attune.services.imports.UnreadableImports;
 import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.outcomes.WriteCourses;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -169,7 +170,9 @@ final class HistoryPageBuilder {
                 readsAll ? result.reason() : "",
                 readsAll ? result.delivery() : "",
                 importers,
-                result.mayLackApplications());
+                result.mayLackApplications(),
+                readsAll ? result.tests() : List.of(),
+                readsAll ? result.stop() : null);
     }
 
     /**
@@ -225,6 +228,7 @@ final class HistoryPageBuilder {
                 files,
                 ApiValues.positiveOrNull(row.moreFiles),
                 toResponse(row.result, write.files().get(0).action()),
+                WriteCourses.toResponse(query.environment(), write.revision(), row.result),
                 row.result.outcome() == Outcome.RELEASED
                         ? write.findMoves(view).flatMap(undone::find).orElse(null)
                         : null,

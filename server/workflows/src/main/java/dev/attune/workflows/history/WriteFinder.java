@@ -68,6 +68,7 @@ final class WriteFinder {
         return write.rollout() == 0
                 ? write.revision()
                 : view.get(WriteResult.key(write.revision()))
+                        .filter(stored -> WriteResult.decode(stored.value()).outcome() != Outcome.IN_PROGRESS)
                         .map(KeyValue::modRevision)
                         .orElse(write.revision());
     }

@@ -170,8 +170,9 @@ final class HistoryServiceTest {
                     .store(revision)));
             assertThat(listAll("", 0).get(0).result().moreImporters()).isEqualTo(count > 1_000 ? true : null);
         }
-        run(List.of(new WriteResult(WriteResult.Outcome.RELEASED, 1, 1, "", "", nameApplications(50), null)
-                .store(revision)));
+        run(List.of(
+                new WriteResult(WriteResult.Outcome.RELEASED, 1, 1, "", "", nameApplications(50), null, List.of(), null)
+                        .store(revision)));
         assertThat(listAll("", 0).get(0).result().moreImporters()).isTrue();
     }
 

@@ -18,6 +18,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Release;
+import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.audit.AuditIndex;
@@ -34,6 +35,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreKeyspace;
 import dev.attune.services.pipeline.InstanceDelivery;
+import dev.attune.services.pipeline.StoppedWrite;
 import dev.attune.services.policies.PolicyTexts;
 import dev.attune.services.publish.CanaryRoutes;
 import dev.attune.services.publish.FileServices;
@@ -52,6 +54,7 @@ import dev.attune.workflows.history.RepeatRoutes;
 import dev.attune.workflows.history.RepeatService;
 import dev.attune.workflows.history.UndoRoutes;
 import dev.attune.workflows.history.UndoService;
+import dev.attune.workflows.history.WriteHistoryRoutes;
 import dev.attune.workflows.history.WriteLabels;
 import dev.attune.workflows.promotion.PromotionRoutes;
 import dev.attune.workflows.promotion.PromotionService;
@@ -144,6 +147,7 @@ final class InMemoryNode {
         new TimeRollbackRoutes(new TimeRollbackService(store, files.pipeline(), changes, audit)).mount(routes);
         new UndoRoutes(new UndoService(store, files.pipeline(), changes, parts.rollouts(), audit, auditIndex))
                 .mount(routes);
+        new WriteHistoryRoutes(history).mount(routes);
         new RepeatRoutes(new RepeatService(store, files.pipeline(), changes, parts.rollouts(), auditIndex))
                 .mount(routes);
         new ApplyRoutes(new ApplyService(
@@ -272,6 +276,10 @@ final class InMemoryNode {
 
     private static Coordinate locate(App app) {
         return new Coordinate(ENVIRONMENT, app.toString(), "default", app.file);
+    }
+
+    List<KeyValue> listStopped(App app) {
+        return store.range(StoppedWrite.of(locate(app)), ReadLevel.LINEARIZABLE);
     }
 
     boolean hasKey(Bytes key) {

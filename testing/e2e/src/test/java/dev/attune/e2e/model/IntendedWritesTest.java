@@ -3,7 +3,7 @@ package dev.attune.e2e.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.api.overview.HistoryPage;
-import dev.attune.api.rollouts.IntentAdvice;
+import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.command.CommandTree;
 import dev.attune.cli.command.support.CommandContext;
@@ -153,7 +153,7 @@ class IntendedWritesTest {
         commit(503, 10);
         ok("apply prod source");
         withdraw();
-        String reason = IntentAdvice.append("a long reason ".repeat(30), IntentAdvice.retestRollout(PROD, 1));
+        String reason = "a long reason ".repeat(30);
         node.rollouts.judge(PROD, 1, Judgement.UNDECIDED, VerdictCause.UNTESTED.encode(reason));
         node.settle();
 
@@ -317,8 +317,7 @@ class IntendedWritesTest {
                 VerdictCause.WELL.encode(": " + node.rollouts.record(PROD, 1).targets() + " connected"));
         node.settle();
         String reason = VerdictCause.DOUBT.encode("on the canary shop/" + Instance.SHOP_2 + ": errors");
-        node.rollouts.judge(
-                PROD, 1, Judgement.FAILED, IntentAdvice.append(reason, IntentAdvice.repeatRollout(PROD, 1)));
+        node.rollouts.judge(PROD, 1, Judgement.FAILED, reason, new StageAssessment.Blame("shop", true));
         node.settle();
         assertThat(node.rollouts.record(PROD, 1).phase()).isEqualTo(Phase.ROLLED_BACK);
     }

@@ -10,6 +10,7 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord.Judgement;
+import dev.attune.services.rollouts.RolloutJson;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -233,7 +234,8 @@ final class ProtectedSequence {
                                 ? ": " + readRecord(stage).targets() + " connected"
                                 : "in the test"));
         node.settle();
-        assertThat(ProtectedWrites.isWithdrawn(readRecord(stage).reason()))
+        assertThat(Boolean.TRUE.equals(
+                        RolloutJson.record(readRecord(stage)).progress().withdrawn()))
                 .as("whether a client sees that the value is withdrawn")
                 .isEqualTo(readRecord(stage).isWithdrawn());
     }

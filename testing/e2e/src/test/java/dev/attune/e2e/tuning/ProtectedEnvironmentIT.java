@@ -3,7 +3,6 @@ package dev.attune.e2e.tuning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.attune.api.rollouts.IntentAdvice;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.BoundRecord;
 import dev.attune.client.config.Config;
@@ -15,6 +14,7 @@ import dev.attune.harness.process.ProcessResult;
 import dev.attune.harness.process.RunningProcess;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.signal.Measurement;
+import dev.attune.rollout.record.StoredReasons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ final class ProtectedEnvironmentIT {
         assertThat(harmed).filteredOn(each -> each.startsWith("redirecting/")).hasSize(1);
         assertThat(ok("get " + file)).contains("status=200");
 
-        String advice = IntentAdvice.findCommand(output.strip()).orElseThrow();
+        String advice = StoredReasons.findRepeatCommand(output.strip()).orElseThrow();
         assertThat(ok(advice.substring("attune ".length()))).doesNotContain(STAGE);
         assertThat(attune.run("", "history", "prod/redirecting", "--wait").text())
                 .contains("intended")
@@ -103,7 +103,7 @@ final class ProtectedEnvironmentIT {
         String output = attune.refused("", "set", file, "banner", "hello");
 
         assertThat(output).contains("was rolled back", "no connection", "To test it again");
-        String advice = IntentAdvice.findCommand(output.strip()).orElseThrow();
+        String advice = StoredReasons.findRepeatCommand(output.strip()).orElseThrow();
         assertThat(ok(advice.substring("attune ".length()))).contains(STAGE);
         assertThat(ok("get " + file)).contains("banner=hello");
     }

@@ -1,0 +1,73 @@
+package dev.attune.rollout.record;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * The only reader of stored sentences. The binary records of a rollout have no field for a cause, and nodes of the last release read and write
+ * them, so a cause is stored as the start of the reason. Wire-stable.
+ */
+public final class StoredReasons {
+    private static final List<StepCause> STEP_CAUSES = List.of(StepCause.values());
+    private static final List<TargetCause> TARGET_CAUSES = List.of(TargetCause.values());
+    private static final List<VerdictCause> VERDICT_CAUSES = List.of(VerdictCause.values());
+    private static final Pattern ADVICE = Pattern.compile(
+            "\\. (?:If the effect is intended|To test it again), run: (attune repeat \\S+ --\\w+ \\d+(?: --intended)?)$");
+    private static final Pattern STOP_OF_STAGE = Pattern.compile("from rollout \\d+, \"it was stopped on the canary ");
+
+    private StoredReasons() {}
+
+    static StepCause readStepCause(String reason) {
+        return find(STEP_CAUSES, StepCause::encode, reason);
+    }
+
+    /** The reason of a rejection or a failure is the application's own text, so it has no cause. */
+    static TargetCause readTargetCause(InstanceState state, String reason) {
+        if (reason.isEmpty() || state == InstanceState.REJECTED || state == InstanceState.FAILED)
+            return TargetCause.OTHER;
+        return find(TARGET_CAUSES, TargetCause::encode, reason);
+    }
+
+    /** Returns the cause of a verdict, or of its evidence. */
+    public static VerdictCause readVerdictCause(String reason) {
+        return find(VERDICT_CAUSES, each -> each.encode(""), reason);
+    }
+
+    static String readVerdictDetail(String reason) {
+        return reason.substring(readVerdictCause(reason).encode("").length());
+    }
+
+    private static <T> T find(List<T> causes, Function<T, String> start, String reason) {
+        for (T each : causes) if (reason.startsWith(start.apply(each))) return each;
+        throw new IllegalArgumentException("causes: " + causes + " (expected: one for any reason)");
+    }
+
+    /** Returns the command that an earlier version has put at the end of a reason. */
+    public static Optional<String> findRepeatCommand(String reason) {
+        return ADVICE.matcher(reason).results().findFirst().map(each -> each.group(1));
+    }
+
+    /** Returns whether that command declares the effect as intended. */
+    public static boolean advisesIntent(String reason) {
+        return findRepeatCommand(reason)
+                .filter(each -> each.endsWith("--intended"))
+                .isPresent();
+    }
+
+    /** Returns a reason without the sentence that has that command. */
+    public static String stripAdvice(String reason) {
+        return ADVICE.matcher(reason).replaceFirst("");
+    }
+
+    /** Returns whether the origin of a stopped edit, as an earlier version has stored it, names the guards of a protected write. */
+    public static boolean namesStage(String origin) {
+        return STOP_OF_STAGE.matcher(origin).lookingAt();
+    }
+
+    /** Returns whether such an origin names a rollback by this author. */
+    public static boolean namesAuthor(String origin, String author) {
+        return origin.startsWith("by " + author);
+    }
+}

@@ -1,0 +1,201 @@
+package dev.attune.e2e.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.api.overview.HistoryPage;
+import dev.attune.api.rollouts.RolloutResponse;
+import dev.attune.api.rollouts.StageAssessment;
+import dev.attune.api.rollouts.WriteCourse;
+import dev.attune.api.rollouts.WriteStop;
+import dev.attune.http.Json;
+import dev.attune.model.Bytes;
+import dev.attune.rollout.record.VerdictCause;
+import dev.attune.rollout.record.VerdictRecord.Judgement;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the fields that record what happened to a write, in its rollout and in the history. */
+@Tag("full")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class WriteRecordTest {
+    private static final String PROD = InMemoryNode.ENVIRONMENT;
+    private static final String SHOP = "/apps/shop/files/app.yaml";
+    private static final String MAIL = "/apps/mail/files/app.properties";
+
+    private final SequenceRunner runner;
+    private InMemoryNode node;
+
+    WriteRecordTest(@TempDir Path directory) throws Exception {
+        runner = new SequenceRunner(directory);
+        node = runner.createProtectingNode();
+    }
+
+    @AfterAll
+    void close() {
+        runner.close();
+    }
+
+    @BeforeEach
+    void protect() {
+        node = runner.createProtectingNode();
+        send("PUT", SHOP, "status: 200");
+        send("PUT", MAIL, "page=10");
+        node.reportInstances();
+        send("PUT", "/settings", "{\"protect\": true}");
+    }
+
+    @Test
+    void twoFailedTests_areRecordedWithTheirCanariesAndCauses() {
+        send("PUT", SHOP, "status: 503");
+        assertThat(listOutcomes()).containsExactly("1 running");
+        assertThat(read().tests().get(0).canaries()).singleElement().asString().startsWith("shop/");
+
+        fail("errors", "shop", false);
+        assertThat(listOutcomes()).containsExactly("1 failed");
+        assertThat(readRollout().info().progress().withdrawn()).isTrue();
+        assertThat(readRollout().info().progress().cause()).isEqualTo("test-failed");
+        assertThat(read().stop()).isNull();
+
+        recover();
+        assertThat(listOutcomes()).containsExactly("1 failed", "2 running");
+        assertThat(readRollout().info().progress().withdrawn()).isNull();
+
+        fail("errors", "shop", true);
+        String command = "attune repeat prod --write " + readRollout().write() + " --intended";
+        assertThat(listOutcomes()).containsExactly("1 failed", "2 failed");
+        assertThat(read().tests()).allSatisfy(each -> assertThat(each.harmed()).containsExactly("shop"));
+        assertThat(read().stop()).isEqualTo(new WriteStop("guard", null, List.of("shop"), command, true));
+        assertThat(readRollout().info().progress().reason()).endsWith(command);
+    }
+
+    @Test
+    void passedTest_differsFromOneThatProvesNothing() {
+        send("PUT", SHOP, "status: 503");
+        judge(Judgement.UNDECIDED, VerdictCause.IDLE.encode("no work"));
+        recover();
+        judge(Judgement.PASSED, VerdictCause.UNJUDGED.encode("shop: no requests"));
+        assertThat(listOutcomes()).containsExactly("1 idle", "1 not-judged");
+
+        protect();
+        send("PUT", SHOP, "status: 201");
+        judge(Judgement.PASSED, "no guard found a problem");
+        assertThat(listOutcomes()).containsExactly("1 passed");
+        assertThat(read().stop()).isNull();
+    }
+
+    @Test
+    void abort_namesWhoStoppedTheWrite_whateverTheirMessageSays() {
+        send("PUT", SHOP, "status: 503");
+        node.send("ben", "POST", "/rollouts/1/abort?message=the+first+test+failed", "")
+                .requireSuccess();
+
+        assertThat(listOutcomes()).containsExactly("1 stopped");
+        assertThat(read().stop()).isEqualTo(new WriteStop("person", "ben", null, null, null));
+    }
+
+    @Test
+    void emergencyWrite_namesItsAuthorInTheWriteThatItReplaces() {
+        send("PUT", SHOP, "status: 503");
+        node.send("ben", "PUT", SHOP + "?emergency=true&message=outage", "status: 204")
+                .requireSuccess();
+
+        assertThat(listOutcomes()).containsExactly("1 stopped");
+        assertThat(read().stop()).isEqualTo(new WriteStop("person", "ben", null, null, null));
+    }
+
+    @Test
+    void applicationWhoseNameIsInTheReason_isNotHarmed() {
+        String change = "/changes/"
+                + Json.tree(
+                                Bytes.utf8(
+                                        send(
+                                                "POST",
+                                                "/changes",
+                                                """
+                {"edits": [{"application": "shop", "file": "app.yaml", "base": 1, "text": "status: 503"},
+                           {"application": "mail", "file": "app.properties", "base": 1, "text": "page=20"}]}""")))
+                        .path("id")
+                        .asText();
+        send("POST", change + "/submit", "");
+        send("POST", change + "/release", "");
+        fail("errors", "shop", false);
+        recover();
+        fail("errors in calls of voicemail/" + Instance.MAIL_1, "shop", false);
+
+        assertThat(read().stop().harmed()).containsExactly("shop");
+        assertThat(node.listStopped(App.SHOP)).hasSize(1);
+        assertThat(node.listStopped(App.MAIL)).isEmpty();
+    }
+
+    @Test
+    void verdictOfTheLastRelease_keepsItsAdvice() {
+        send("PUT", SHOP, "status: 503");
+        node.rollouts.judge(
+                PROD,
+                1,
+                Judgement.FAILED,
+                "errors. If the effect is intended, run: attune repeat prod --rollout 1 --intended");
+        node.settle();
+
+        assertThat(readRollout().info().progress().reason())
+                .isEqualTo("errors. If the effect is intended, run: attune repeat prod --write "
+                        + readRollout().write() + " --intended");
+    }
+
+    private void fail(String why, String application, boolean mayBeIntended) {
+        node.rollouts.judge(
+                PROD,
+                1,
+                Judgement.FAILED,
+                VerdictCause.DOUBT.encode(why),
+                new StageAssessment.Blame(application, mayBeIntended));
+        node.settle();
+    }
+
+    private void recover() {
+        judge(
+                Judgement.UNDECIDED,
+                VerdictCause.WELL.encode(": " + node.rollouts.record(PROD, 1).targets() + " connected"));
+    }
+
+    private void judge(Judgement judgement, String reason) {
+        node.rollouts.judge(PROD, 1, judgement, reason, null);
+        node.settle();
+    }
+
+    private List<String> listOutcomes() {
+        return read().tests().stream()
+                .map(each -> each.number() + " " + each.outcome())
+                .toList();
+    }
+
+    /** Returns the course of the write of the first rollout, on which the rollout and the history must agree. */
+    private WriteCourse read() {
+        RolloutResponse rollout = readRollout();
+        assertThat(get("/history", HistoryPage.class).writes())
+                .filteredOn(each -> each.revision() == rollout.write())
+                .extracting(HistoryPage.Write::course)
+                .containsExactly(rollout.course());
+        return rollout.course();
+    }
+
+    private RolloutResponse readRollout() {
+        return get("/rollouts/1", RolloutResponse.class);
+    }
+
+    private <T extends Record> T get(String path, Class<T> type) {
+        return Json.readLeniently(Json.tree(Bytes.utf8(send("GET", path, ""))), type);
+    }
+
+    private String send(String method, String path, String body) {
+        Response response = node.send("ann", method, path, body);
+        response.requireSuccess();
+        return response.text();
+    }
+}

@@ -16,7 +16,6 @@ import java.io.IOException;
 /** The newest commit of a Git branch. */
 final class GitSource implements ApplySource {
 
-    private final CommandContext context;
     private final String environment;
     private final String address;
     private final GitOptions git;
@@ -37,7 +36,6 @@ final class GitSource implements ApplySource {
         this.environment = environment;
         this.address = address;
         this.git = git;
-        this.context = context;
         this.options = options;
         this.selfHeal = selfHeal;
         this.branch = git.open(context, environment, address);

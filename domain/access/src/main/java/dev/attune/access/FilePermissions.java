@@ -10,12 +10,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * A principal's permissions on files. A file that it may not read is reported as not found.
- *
- * @param foldersOnly whether a pattern such as {@code east/*} names only a folder, and not also an overlay
- */
-public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
+/** A principal's permissions on files. A file that it may not read is reported as not found. */
+public record FilePermissions(List<Grant> grants) {
     /** No permissions. */
     public static final FilePermissions NONE = new FilePermissions(List.of());
 
@@ -29,10 +25,6 @@ public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
         grants = List.copyOf(grants);
     }
 
-    public FilePermissions(List<Grant> grants) {
-        this(grants, false);
-    }
-
     /** Returns the permissions that a role has without any grant. */
     public static FilePermissions of(Role role) {
         return switch (role) {
@@ -43,27 +35,24 @@ public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
         };
     }
 
-    /** Returns only the permission to read. A node of an earlier version can decode that, but not every other verb. */
+    /** Returns only the permission to read. */
     public FilePermissions onlyReading() {
-        return new FilePermissions(
-                grants.stream()
-                        .filter(each -> each.includes(Verb.READ))
-                        .map(each ->
-                                new Grant(each.environment(), each.application(), each.file(), EnumSet.of(Verb.READ)))
-                        .toList(),
-                foldersOnly);
+        return new FilePermissions(grants.stream()
+                .filter(each -> each.includes(Verb.READ))
+                .map(each -> new Grant(each.environment(), each.application(), each.file(), EnumSet.of(Verb.READ)))
+                .toList());
     }
 
     /** Returns only the grants that allow reading secrets, so that callers who see the same secrets compare equal. */
     public FilePermissions ofSecrets() {
         return new FilePermissions(
-                grants.stream().filter(each -> each.includes(Verb.READ_SECRET)).toList(), foldersOnly);
+                grants.stream().filter(each -> each.includes(Verb.READ_SECRET)).toList());
     }
 
     public FilePermissions with(Collection<Grant> more) {
         List<Grant> all = new ArrayList<>(grants);
         all.addAll(more);
-        return new FilePermissions(all, foldersOnly);
+        return new FilePermissions(all);
     }
 
     /** Returns whether the verb is allowed on the file in every overlay. An empty application or file means any. */
@@ -80,7 +69,6 @@ public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
 
     public boolean allows(Verb verb, Coordinate file) {
         if (allows(verb, file.environment(), file.application(), file.file())) return true;
-        if (foldersOnly) return false;
         for (Grant each : grants) if (each.coversByOverlay(file) && each.includes(verb)) return true;
         return false;
     }
@@ -88,8 +76,7 @@ public record FilePermissions(List<Grant> grants, boolean foldersOnly) {
     /** Returns whether the verb is allowed on the file in at least one overlay. */
     public boolean allowsInSomeOverlay(Verb verb, String environment, String application, String file) {
         return allows(verb, environment, application, file)
-                || (!foldersOnly
-                        && !file.isEmpty()
+                || (!file.isEmpty()
                         && grants.stream()
                                 .anyMatch(each -> each.coversInSomeOverlay(environment, application, file)
                                         && each.includes(verb)));

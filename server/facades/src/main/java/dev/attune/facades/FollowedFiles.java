@@ -1,7 +1,6 @@
 package dev.attune.facades;
 
 import dev.attune.access.Principal;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
@@ -22,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,11 +34,9 @@ public final class FollowedFiles {
     private static final long LARGE_STATE_SECONDS_MAX = 55;
 
     private final SubscriptionService subscriptions;
-    private final BooleanSupplier refusesMasks;
 
     public FollowedFiles(Services services) {
         this.subscriptions = services.subscriptions();
-        this.refusesMasks = () -> services.isEnabled(Behavior.UNREADABLE_SECRETS_FAIL);
     }
 
     /** Receives the updates. Called by one thread at a time, in order, and must not block. */
@@ -111,8 +107,7 @@ public final class FollowedFiles {
     }
 
     private ConfigUpdate requireNoMasks(ConfigUpdate update) {
-        if (update.files().stream().anyMatch(MaskedSecrets::isIn) && refusesMasks.getAsBoolean())
-            MaskedSecrets.requireNone(update.files());
+        MaskedSecrets.requireNone(update.files());
         return update;
     }
 
@@ -129,8 +124,7 @@ public final class FollowedFiles {
             if (refused.get()) return true;
             if (message instanceof SharedUpdate shared) {
                 // These clients would take a mask for the value.
-                Optional<String> masked =
-                        MaskedSecrets.find(shared.update().files()).filter(found -> refusesMasks.getAsBoolean());
+                Optional<String> masked = MaskedSecrets.find(shared.update().files());
                 refused.set(masked.isPresent());
                 if (masked.isPresent()) ends.accept(new AttuneException(ErrorCode.PERMISSION_DENIED, masked.get()));
                 else gets.accept(shared.update());

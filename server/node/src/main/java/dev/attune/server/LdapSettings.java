@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -96,6 +95,9 @@ final class LdapSettings {
         }
         if (baseDn == null)
             throw new IllegalArgumentException("--ldap-base-dn: missing (expected: as in dc=example,dc=org)");
+        if (groupBaseDn == null)
+            throw new IllegalArgumentException(
+                    "--ldap-group-base-dn: missing (expected: a subtree in which only administrators can create groups, as in ou=groups,dc=example,dc=org)");
         if (Stream.concat(roles.stream(), groups.stream()).anyMatch(each -> each.matches("(?i)\\W*cn=.*=.*")))
             throw new IllegalArgumentException(
                     "--ldap-roles, --ldap-groups: a DN (expected: only the group's cn, as in sre=admin)");
@@ -108,9 +110,7 @@ final class LdapSettings {
                 account(),
                 new LdapSearch(baseDn, userFilter).requireValid("--ldap-user-filter", "name"),
                 Optional.ofNullable(nameAttribute),
-                new LdapSearch(Objects.requireNonNullElse(groupBaseDn, baseDn), groupFilter)
-                        .requireValid("--ldap-group-filter", "dn", "name"),
-                groupBaseDn != null,
+                new LdapSearch(groupBaseDn, groupFilter).requireValid("--ldap-group-filter", "dn", "name"),
                 LoginSettings.parseRoles("--ldap-roles", roles),
                 LoginSettings.parseGroups("--ldap-groups", groups)));
     }

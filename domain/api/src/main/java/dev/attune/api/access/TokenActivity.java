@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import org.jspecify.annotations.Nullable;
 
-/** The last use of a token. Neither field is present if it is unknown. */
+/** The last use of a token. Exactly one field is present. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TokenActivity(
         @JsonPropertyDescription("The day of the last recorded use, in UTC.") @Nullable String lastUsed,

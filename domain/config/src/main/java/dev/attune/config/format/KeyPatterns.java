@@ -3,7 +3,6 @@ package dev.attune.config.format;
 import dev.attune.model.config.KeyPath;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.IntPredicate;
 
 /** Selects keys. A pattern matches a key and all keys below it, and {@code *} stands for any characters. */
 public record KeyPatterns(List<String> patterns) {
@@ -39,35 +38,25 @@ public record KeyPatterns(List<String> patterns) {
         return false;
     }
 
-    /** Returns whether a pattern matches the whole key as it is spelled, and not only a parent. */
-    public boolean matchesExactly(String key) {
-        return patterns.stream().anyMatch(pattern -> matches(pattern, key, at -> at == key.length()));
-    }
-
     /** Returns the form in which Spring's spellings of a name are equal. */
     public static String relax(String key) {
         return key.replace("-", "").replace("_", "").toLowerCase(Locale.ROOT);
     }
 
-    /** Returns whether one pattern matches a key. */
+    /** Returns whether one pattern matches a key. Each literal piece matches at its first occurrence, so both lengths limit the work. */
     public static boolean matches(String pattern, String key) {
-        return matches(pattern, key, at -> endsSegment(key, at));
-    }
-
-    /** Matches each literal piece at its first occurrence. That needs no backtracking, so both lengths limit the work. */
-    private static boolean matches(String pattern, String key, IntPredicate isEnd) {
-        if (pattern.indexOf('*') < 0) return key.startsWith(pattern) && isEnd.test(pattern.length());
+        if (pattern.indexOf('*') < 0) return key.startsWith(pattern) && endsSegment(key, pattern.length());
         String[] pieces = pattern.split("\\*", -1);
         if (!key.startsWith(pieces[0])) return false;
         int at = pieces[0].length();
         for (int i = 1; i < pieces.length; i++) {
             int found = key.indexOf(pieces[i], at);
-            while (i == pieces.length - 1 && found >= 0 && !isEnd.test(found + pieces[i].length()))
+            while (i == pieces.length - 1 && found >= 0 && !endsSegment(key, found + pieces[i].length()))
                 found = key.indexOf(pieces[i], found + 1);
             if (found < 0) return false;
             at = found + pieces[i].length();
         }
-        return isEnd.test(at);
+        return endsSegment(key, at);
     }
 
     /** Returns whether a name of the key ends at this index. */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The status of a connected instance, which its node holds in memory. It is stored, under the lease of that node, only
- * to announce a rejection or while the cluster has a node of an earlier version.
+ * to announce a rejection.
  *
  * @param spec the identity that the instance reported
  * @param node the member that it is connected to

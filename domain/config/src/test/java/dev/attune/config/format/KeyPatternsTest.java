@@ -13,26 +13,25 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class KeyPatternsTest {
     @ParameterizedTest
     @CsvSource({
-        "*, anything, true, true",
-        "a*b*c, a.b.b.c, true, true",
-        "a*c, a.c.c, true, true",
-        "a*b*c, a.c.b, false, false",
-        "ab*bc, abc, false, false",
-        "plain, plainer, false, false",
-        "routes, routes[0], false, true",
-        "routes.*, routes[0].uri, false, true",
-        "routes[*], routes, false, true",
-        "routes[0], routes[1], false, false",
-        "db.pool, db.pool.size, false, true",
-        "db.pool.size, db.pool, false, false",
-        "max-pool-size, maxPoolSize, false, true",
-        "limits.eu, limits[eu], false, true",
-        "db.*, *, false, false"
+        "*, anything, true",
+        "a*b*c, a.b.b.c, true",
+        "a*c, a.c.c, true",
+        "a*b*c, a.c.b, false",
+        "ab*bc, abc, false",
+        "plain, plainer, false",
+        "routes, routes[0], true",
+        "routes.*, routes[0].uri, true",
+        "routes[*], routes, true",
+        "routes[0], routes[1], false",
+        "db.pool, db.pool.size, true",
+        "db.pool.size, db.pool, false",
+        "max-pool-size, maxPoolSize, true",
+        "limits.eu, limits[eu], true",
+        "db.*, *, false"
     })
-    void pattern_selectsItsKeys(String pattern, String key, boolean exactly, boolean covered) {
+    void pattern_selectsItsKeys(String pattern, String key, boolean covered) {
         KeyPatterns patterns = new KeyPatterns(List.of(pattern));
 
-        assertThat(patterns.matchesExactly(key)).isEqualTo(exactly);
         assertThat(patterns.covers(key)).isEqualTo(covered);
     }
 
@@ -43,7 +42,7 @@ final class KeyPatternsTest {
     }
 
     @Test
-    void exactMatch_agreesWithARegularExpressionAndIsCovered() {
+    void keyThatMatchesAsARegularExpression_isCovered() {
         Random random = new Random(1);
         for (int i = 0; i < 20_000; i++) {
             String pattern = draw(random, "aB.-[]**");
@@ -51,9 +50,6 @@ final class KeyPatternsTest {
             KeyPatterns patterns = new KeyPatterns(List.of(pattern));
             boolean expected = key.matches(Pattern.quote(pattern).replace("*", "\\E.*\\Q"));
 
-            assertThat(patterns.matchesExactly(key))
-                    .as("seed 1: %s, %s", pattern, key)
-                    .isEqualTo(expected);
             assertThat(patterns.covers(key) || !expected)
                     .as("seed 1: %s, %s", pattern, key)
                     .isTrue();

@@ -30,7 +30,7 @@ public sealed interface GuardSpec {
         return guard().critical() || (hasLimit && result.verdict() == Verdict.FAST_FAIL);
     }
 
-    /** Returns whether this is a guard of HTTP latency with a limit, which version f659d3f1 cannot read. */
+    /** Returns whether this is a guard of HTTP latency with a limit. */
     default boolean limitsLatency() {
         return this instanceof Http http && http.aspect() == Http.Aspect.LATENCY && !Double.isNaN(guard().limit());
     }

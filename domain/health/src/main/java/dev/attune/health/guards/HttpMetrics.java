@@ -26,14 +26,9 @@ import java.util.stream.Stream;
  *
  * @param all the counts of the requests, without probes
  * @param durations the sums of their durations; the same selector if that is a histogram
+ * @param byRoute whether a {@link StageReviewer} compares the routes, so that the other guards need not stand in for it
  */
-record HttpMetrics(Convention convention, Selector all, Selector durations, Review review) {
-    /** What a {@link StageReviewer} compares, so that the other guards need not stand in for it. */
-    enum Review {
-        NOTHING,
-        TOTALS,
-        ROUTES
-    }
+record HttpMetrics(Convention convention, Selector all, Selector durations, boolean byRoute) {
 
     private static final String ABSENT =
             "no instance has sent http_server_requests_seconds, http_server_request_duration_seconds or http_request_duration_seconds"
@@ -45,8 +40,8 @@ record HttpMetrics(Convention convention, Selector all, Selector durations, Revi
     /** Returns the metrics of a histogram with buckets, and of one without. */
     private static List<HttpMetrics> listForms(Convention convention) {
         return List.of(
-                new HttpMetrics(convention, convention.select(""), convention.select(""), Review.NOTHING),
-                new HttpMetrics(convention, convention.select("_count"), convention.select("_sum"), Review.NOTHING));
+                new HttpMetrics(convention, convention.select(""), convention.select(""), false),
+                new HttpMetrics(convention, convention.select("_count"), convention.select("_sum"), false));
     }
 
     private Selector select(WorkOutcome first, WorkOutcome... others) {
@@ -79,15 +74,11 @@ record HttpMetrics(Convention convention, Selector all, Selector durations, Revi
 
     /** Returns the responses that show that an instance works. */
     Selector working() {
-        return review == Review.NOTHING ? select(DONE, REDIRECTED) : select(DONE);
+        return select(DONE);
     }
 
-    HttpMetrics with(Review other) {
-        return new HttpMetrics(convention, all, durations, other);
-    }
-
-    boolean byRoute() {
-        return review == Review.ROUTES;
+    HttpMetrics withRoutes() {
+        return new HttpMetrics(convention, all, durations, true);
     }
 
     /** The requests of one operation with one outcome. */
@@ -100,7 +91,7 @@ record HttpMetrics(Convention convention, Selector all, Selector durations, Revi
     /** Returns what separates requests of different usual durations. */
     Object findDurationKey(Map<String, String> labels) {
         String route = labels.getOrDefault(convention.metric().routeLabel(), "");
-        return byRoute() ? List.of(route, findGroup(labels)) : route;
+        return byRoute ? List.of(route, findGroup(labels)) : route;
     }
 
     /** Returns the application's own request metric, or else the first convention that it uses. */

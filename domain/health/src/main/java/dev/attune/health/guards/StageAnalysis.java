@@ -128,8 +128,7 @@ public record StageAnalysis(
             return StageReview.of(evaluate(evaluator, guards, stage, earlier));
         TrafficReader reader = new TrafficReader(query(), found, sent);
         boolean knowsRoutes = reader.knowsRoutes(requests());
-        HttpMetrics metrics =
-                found.with(reader.hasRoutes() && knowsRoutes ? HttpMetrics.Review.ROUTES : HttpMetrics.Review.TOTALS);
+        HttpMetrics metrics = reader.hasRoutes() && knowsRoutes ? found.withRoutes() : found;
         Inputs inputs = new Inputs(sent, Optional.of(metrics), requests().findRepair(metrics), isIdle);
         StageReview review = StageReview.of(evaluate(evaluator, guards, stage, earlier, inputs));
         StageReviewer reviewer = new StageReviewer(this, reader, beforeRollout, inputs.repair.isPresent(), isIdle);

@@ -18,16 +18,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestTotalsTest {
     private static final String ALL = "";
 
-    private static StageReview run(int instances, boolean byRoute, Consumer<ShopSecond> effect) {
+    private static StageReview run(int instances, Consumer<ShopSecond> effect) {
         return new SimulatedShop(
                         new RouteScenario("", instances, effect),
                         new SimulatedShop.Size(instances, 10, 0),
                         new SplittableRandom(1))
-                .runUntil(300, byRoute);
+                .runUntil(300);
     }
 
     private static StageReview runGateway(int instances, Consumer<ShopSecond> effect) {
-        return run(instances, true, effect.andThen(ShopSecond::hideRoutes));
+        return run(instances, effect.andThen(ShopSecond::hideRoutes));
     }
 
     private static void assertPasses(StageReview review) {
@@ -87,7 +87,7 @@ class RequestTotalsTest {
     }
 
     private static StageReview runOnly(String path) {
-        return run(3, true, x -> {
+        return run(3, x -> {
             x.flows.clear();
             x.add("GET " + path, 200, 1, 0.05);
         });
@@ -96,7 +96,7 @@ class RequestTotalsTest {
     @ParameterizedTest
     @ValueSource(strings = {"root", "OTHER"})
     void labelThatStandsForManyPaths_isNotNamedAsARoute(String label) {
-        StageReview review = run(3, true, x -> {
+        StageReview review = run(3, x -> {
             x.add("GET " + label, 200, 1, 0.05);
             x.when(x.hasRelease, () -> x.answer("GET " + label, 403, 1));
         });
@@ -106,9 +106,9 @@ class RequestTotalsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, true, false", "0, true, true", "0, false, false", "1, true, false", "1, true, true"})
-    void abandonedRequests_areNoSuccesses_evenIfTheyTakeNoLonger(int status, boolean byRoute, boolean isGateway) {
-        StageReview review = run(3, byRoute, x -> {
+    @CsvSource({"0, false", "0, true", "1, false", "1, true"})
+    void abandonedRequests_areNoSuccesses_evenIfTheyTakeNoLonger(int status, boolean isGateway) {
+        StageReview review = run(3, x -> {
             x.when(x.hasRelease, () -> x.abandon(ALL, status, 0.3, 0.05));
             x.when(isGateway, x::hideRoutes);
         });
@@ -120,7 +120,7 @@ class RequestTotalsTest {
     @Test
     void oneRouteWhoseRequestsAreAbandoned_isNamed() {
         StageReview review =
-                run(3, true, x -> x.when(x.hasRelease, () -> x.abandon("POST /orders", ShopSecond.ABANDONED, 1, 0.15)));
+                run(3, x -> x.when(x.hasRelease, () -> x.abandon("POST /orders", ShopSecond.ABANDONED, 1, 0.15)));
 
         assertThat(review.stage().verdict()).isEqualTo(Verdict.REGRESSION);
         assertThat(review.stage().reason()).contains("POST /orders are abandoned");
@@ -128,8 +128,7 @@ class RequestTotalsTest {
 
     @Test
     void fewRequestsThatHangUntilTheirClientsLeave_failTheLatency() {
-        StageReview review =
-                run(3, true, x -> x.when(x.hasRelease, () -> x.abandon(ALL, ShopSecond.ABANDONED, 0.03, 10)));
+        StageReview review = run(3, x -> x.when(x.hasRelease, () -> x.abandon(ALL, ShopSecond.ABANDONED, 0.03, 10)));
 
         assertThat(review.stage().verdict()).isEqualTo(Verdict.REGRESSION);
         assertThat(review.stage().reason()).startsWith("latency");
@@ -143,8 +142,8 @@ class RequestTotalsTest {
         Consumer<ShopSecond> usual = x -> x.abandon(ALL, ShopSecond.ABANDONED, 0.2, 0.03);
         Consumer<ShopSecond> repair = x -> x.when(!x.hasRelease, () -> x.abandon(ALL, ShopSecond.ABANDONED, 1, 0.01));
 
-        assertPasses(run(3, true, few.andThen(labels)));
-        assertPasses(run(3, true, usual.andThen(labels)));
-        assertPasses(run(3, true, repair.andThen(labels)));
+        assertPasses(run(3, few.andThen(labels)));
+        assertPasses(run(3, usual.andThen(labels)));
+        assertPasses(run(3, repair.andThen(labels)));
     }
 }

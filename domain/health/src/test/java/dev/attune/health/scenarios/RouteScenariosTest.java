@@ -14,14 +14,13 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures the default guards on broken routes, on harm to both groups, and on harmless events that look alike. {@code
- * -Dattune.releases=1000} prints the table of benchmarks.md, and {@code -Dattune.level=5} measures the guards of that level. {@code
+ * -Dattune.releases=1000} prints the table of benchmarks.md. {@code
  * -Dattune.fullMemory=true} leaves only the totals from before the stage.
  */
 @Tag("full")
 class RouteScenariosTest {
     private static final int RELEASES = Integer.getInteger("attune.releases", 24);
     private static final int FIRST_SEED = Integer.getInteger("attune.seed", 0);
-    private static final boolean BY_ROUTE = Integer.getInteger("attune.level", 6) >= 6;
     private static final boolean ROUTE_HISTORY = !Boolean.getBoolean("attune.fullMemory");
     private static final int DEADLINE_SECONDS = 1_800;
 
@@ -53,7 +52,7 @@ class RouteScenariosTest {
                     random.nextInt(8) == 0 ? 40 : 0);
             SimulatedShop shop = new SimulatedShop(scenario, size, random);
             if (!ROUTE_HISTORY) shop.dropEarlierRoutes();
-            StageVerdict found = shop.runUntil(DEADLINE_SECONDS, BY_ROUTE).stage();
+            StageVerdict found = shop.runUntil(DEADLINE_SECONDS).stage();
             endings.add(new Ending(scenario, found.verdict(), shop.seconds()));
             if ((found.verdict() == Verdict.OK) != shouldPass)
                 System.out.printf(

@@ -31,7 +31,6 @@ import java.util.TreeMap;
 final class SimulatedRelease {
     private static final List<GuardSpec> GUARDS = List.copyOf(GuardSpec.Http.defaults());
     private static final long RELEASE_MILLIS = 1_700_000_400_000L;
-    private static final boolean BY_ROUTE = Integer.getInteger("attune.level", 6) >= 6;
     private static final int STEP = 10;
     private static final int DEADLINE = 1_800;
     private static final int ALL = -1;
@@ -203,10 +202,9 @@ final class SimulatedRelease {
             StageAnalysis analysis = new StageAnalysis(
                     store, new ConnectedInstances(sides), change, new Disturbances(rollouts), toMillis(now));
             if (now == STEP) before = analysis.readFleetHistory();
-            StageVerdict verdict = BY_ROUTE
-                    ? analysis.review(StageEvaluator.DEFAULT, GUARDS, stage, Map.of(), before, CanaryCondition.UNKNOWN)
-                            .stage()
-                    : analysis.evaluate(StageEvaluator.DEFAULT, GUARDS, stage, Map.of());
+            StageVerdict verdict = analysis.review(
+                            StageEvaluator.DEFAULT, GUARDS, stage, Map.of(), before, CanaryCondition.UNKNOWN)
+                    .stage();
             if (verdict.verdict() != Verdict.INCONCLUSIVE || now == DEADLINE)
                 return new Result(past, verdict, now, failedShare, describeSetup());
         }

@@ -162,16 +162,15 @@ final class SimulatedShop {
     }
 
     /** Continues the stage until it passes, fails or pauses, or until a time. */
-    StageReview runUntil(int seconds, boolean byRoute) {
+    StageReview runUntil(int seconds) {
         while (now < 0) advance();
         TrafficHistory before = analyze().readFleetHistory();
         while (true) {
             advance();
             StageEvidence stage =
                     new StageEvidence(List.of(), new StageEvidence.Canaries(1, 1, 0, 0), List.of(), now * 1_000L, "");
-            StageReview review = byRoute
-                    ? analyze().review(StageEvaluator.DEFAULT, guards, stage, Map.of(), before, readCondition())
-                    : StageReview.of(analyze().evaluate(StageEvaluator.DEFAULT, guards, stage, Map.of()));
+            StageReview review =
+                    analyze().review(StageEvaluator.DEFAULT, guards, stage, Map.of(), before, readCondition());
             if (review.stage().verdict() != Verdict.INCONCLUSIVE
                     || review.concern() == StageReview.Concern.DOUBTFUL
                     || now >= seconds) return review;

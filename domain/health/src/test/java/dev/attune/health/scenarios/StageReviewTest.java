@@ -54,9 +54,9 @@ class StageReviewTest {
         for (int seed : new int[] {15, 33, 40, 56}) {
             SimulatedShop shop = openQuiet(seed, x -> x.when(x.hasRelease, () -> x.answer(REPORT, 500, 0.3)));
 
-            assertThat(shop.runUntil(180, true).stage().reason())
+            assertThat(shop.runUntil(180).stage().reason())
                     .contains("GET /report get 5xx responses", "not certain yet");
-            assertThat(shop.runUntil(1_800, true).stage().verdict()).isEqualTo(Verdict.REGRESSION);
+            assertThat(shop.runUntil(1_800).stage().verdict()).isEqualTo(Verdict.REGRESSION);
         }
     }
 
@@ -64,14 +64,14 @@ class StageReviewTest {
     void fewErrorsOnOneRareRoute_passIfTheyDoNotRecur() {
         SimulatedShop shop = openQuiet(15, x -> x.when(x.hasRelease && x.time < 180, () -> x.answer(REPORT, 500, 0.3)));
 
-        assertThat(shop.runUntil(180, true).stage().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-        assertThat(shop.runUntil(900, true).stage().verdict()).isEqualTo(Verdict.OK);
+        assertThat(shop.runUntil(180).stage().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+        assertThat(shop.runUntil(900).stage().verdict()).isEqualTo(Verdict.OK);
     }
 
     @Test
     void latencyOfACanaryThatWasSlower_namesTheFigureBehindItsPercentage() {
         StageReview review = open(x -> x.when(x.instance == 0 && !x.hasRelease, () -> x.slow("", 1.7)))
-                .runUntil(180, true);
+                .runUntil(180);
 
         assertThat(findReason(review, "latency"))
                 .contains("is -37% compared with the 90.2 ms", "56.4 ms on the canaries, 54.7 ms on the baseline");
@@ -80,16 +80,16 @@ class StageReviewTest {
     @Test
     void errorsInTheFirstReportOfARepair_areSaidToPredateIt() {
         StageReview review =
-                open(x -> x.when(!x.hasRelease, () -> x.answer("", 500, 0.2))).runUntil(180, true);
+                open(x -> x.when(!x.hasRelease, () -> x.answer("", 500, 0.2))).runUntil(180);
 
         assertThat(findReason(review, "errors")).endsWith("may predate the change");
-        assertThat(findReason(open(x -> x.answer("", 500, 0.2)).runUntil(180, true), "errors"))
+        assertThat(findReason(open(x -> x.answer("", 500, 0.2)).runUntil(180), "errors"))
                 .endsWith("on the baseline");
     }
 
     @Test
     void routeThatAFilterRejects_isRolledBack_andNamedInWordsAndChart() {
-        StageReview review = release(x -> x.filter(PAY, 401, 1)).runUntil(180, true);
+        StageReview review = release(x -> x.filter(PAY, 401, 1)).runUntil(180);
 
         assertThat(review.stage().verdict()).isEqualTo(Verdict.REGRESSION);
         assertThat(review.stage().reason())
@@ -103,16 +103,13 @@ class StageReviewTest {
 
     @Test
     void canariesThatRejectEverything_areNotSaidToHang() {
-        assertThat(release(x -> x.filter("", 401, 1))
-                        .runUntil(180, true)
-                        .stage()
-                        .reason())
+        assertThat(release(x -> x.filter("", 401, 1)).runUntil(180).stage().reason())
                 .contains("get 4xx responses");
     }
 
     @Test
     void routeThatOnlyRedirects_isLeftToAPerson() {
-        StageReview review = release(x -> x.redirectToLogin(PAY)).runUntil(180, true);
+        StageReview review = release(x -> x.redirectToLogin(PAY)).runUntil(180);
 
         assertThat(review.stage().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
         assertThat(review.concern()).isEqualTo(Concern.DOUBTFUL);
@@ -123,10 +120,10 @@ class StageReviewTest {
     void slowFleet_holdsTheStageAtOnce_untilItRecovers() {
         SimulatedShop shop = open(x -> x.when(x.time > 0 && x.time < 400, () -> x.slow("", 14)));
 
-        assertThat(shop.runUntil(30, true).concern()).isEqualTo(Concern.HELD);
-        assertThat(shop.runUntil(400, true).stage().reason())
+        assertThat(shop.runUntil(30).concern()).isEqualTo(Concern.HELD);
+        assertThat(shop.runUntil(400).stage().reason())
                 .startsWith("latency: the fleet is far worse than before the rollout");
-        assertThat(shop.runUntil(600, true).stage().verdict()).isEqualTo(Verdict.OK);
+        assertThat(shop.runUntil(600).stage().verdict()).isEqualTo(Verdict.OK);
     }
 
     @Test
@@ -135,8 +132,8 @@ class StageReviewTest {
                 new RouteScenario("", 3, x -> {}), new SimulatedShop.Size(3, 30, 150), new SplittableRandom(1));
 
         for (int seconds = 10; seconds < 180; seconds += 10)
-            assertThat(shop.runUntil(seconds, true).concern()).isEqualTo(Concern.NONE);
-        assertThat(shop.runUntil(300, true).stage().verdict()).isEqualTo(Verdict.OK);
+            assertThat(shop.runUntil(seconds).concern()).isEqualTo(Concern.NONE);
+        assertThat(shop.runUntil(300).stage().verdict()).isEqualTo(Verdict.OK);
     }
 
     @Test
@@ -150,7 +147,7 @@ class StageReviewTest {
                 new SimulatedShop.Size(3, 30, 0),
                 new SplittableRandom(1));
 
-        assertThat(shop.runUntil(180, true).stage().reason()).startsWith("throughput: the share of 4xx responses rose");
+        assertThat(shop.runUntil(180).stage().reason()).startsWith("throughput: the share of 4xx responses rose");
     }
 
     @Test
@@ -161,11 +158,11 @@ class StageReviewTest {
 
         StageReview slow = open(x -> x.when(x.time > 0, () -> x.slow("", 14)))
                 .withGuards(guards)
-                .runUntil(180, true);
+                .runUntil(180);
 
         assertThat(slow.stage().verdict()).isEqualTo(Verdict.FAST_FAIL);
         assertThat(slow.stage().reason()).contains("past the limit of 500 ms");
-        assertThat(open(x -> {}).withGuards(guards).runUntil(180, true).stage().verdict())
+        assertThat(open(x -> {}).withGuards(guards).runUntil(180).stage().verdict())
                 .isEqualTo(Verdict.OK);
     }
 }

@@ -259,11 +259,11 @@ public final class Agent {
     private Optional<Directive> findDirective(Rollout rollout, Subscription to, InstanceProgress progress) {
         RolloutRecord record = rollout.record();
         Optional<Directive.Kind> asked = PhaseDirectives.of(record, to.local.instance, progress);
-        if (!to.traits.knowsRestarts())
+        if (!to.traits.isSdk())
             return asked.filter(kind -> kind != Directive.Kind.RESTART)
                     .map(kind -> directive(rollout, kind, RestartScope.NONE));
         return asked.or(() -> RestartDirectives.findRecheck(rollout, to.local.instance, progress))
-                .map(kind -> directive(rollout, kind, to.traits.limit(RestartDirectives.findScope(record, progress)))
+                .map(kind -> directive(rollout, kind, RestartDirectives.findScope(record, progress))
                         .withBaseline(Answer.findBaseline(progress.reason()).orElse("")));
     }
 
@@ -443,7 +443,7 @@ public final class Agent {
     private Optional<InstanceWrite> writeEndOfStart(
             RolloutId id, Local local, Rollout rollout, Target target, long nowMillis) {
         if (weakest(id, local, directive(rollout, Directive.Kind.CONFIRM, RestartScope.NONE)) == null
-                && local.subscriptions.stream().allMatch(each -> each.traits.knowsRestarts())) return Optional.empty();
+                && local.subscriptions.stream().allMatch(each -> each.traits.isSdk())) return Optional.empty();
         InstanceProgress next = target.progress()
                 .advance(
                         InstanceState.OFFERED,

@@ -114,7 +114,7 @@ final class AgentTest {
             boolean newProcess, InstanceState other, InstanceState stored) {
         begin(InstanceState.PREPARED, Phase.DO_COMMIT);
         target(TWO, other);
-        agent.subscribed(1, "prod", ONE, new ClientTraits(RestartScope.ALL, newProcess));
+        agent.subscribed(1, "prod", ONE, new ClientTraits(true, newProcess));
         due();
         answer(1, Answer.Kind.APPLIED);
 
@@ -416,7 +416,7 @@ final class AgentTest {
 
     @Test
     void stopRightAfterARestart_isStoredAfterItsReport() {
-        agent.subscribed(1, "prod", ONE, new ClientTraits(RestartScope.PENDING, false));
+        agent.subscribed(1, "prod", ONE, new ClientTraits(true, false));
         begin(InstanceState.RESTARTING, Phase.DO_COMMIT);
         due();
         answer(1, Answer.Kind.APPLIED);
@@ -477,13 +477,13 @@ final class AgentTest {
     @Test
     void failedStart_countsOnlyForAProcessThatStartedWithTheRelease() {
         record = record.withPlan(record.plan().withRestarts(RestartPlan.DEFAULT.withScope(RestartScope.CHANGED)));
-        agent.subscribed(1, "prod", ONE, new ClientTraits(RestartScope.ALL, true));
+        agent.subscribed(1, "prod", ONE, new ClientTraits(true, true));
         begin(InstanceState.PREPARED, Phase.DO_COMMIT);
         agent.startFailed("prod", ONE, "the old database hangs");
         assertThat(agent.unsubscribed(1)).isFalse();
         assertThat(written()).isEmpty();
 
-        agent.subscribed(2, "prod", ONE, new ClientTraits(RestartScope.ALL, true));
+        agent.subscribed(2, "prod", ONE, new ClientTraits(true, true));
         agent.startFailed("prod", ONE, "the new database refuses");
         Bytes started = RolloutRecordCodec.encode(agent.writes(5).get(0).next());
         changed(new Event(new KeyValue(RolloutKeys.instance("prod", 7, ONE), started, 1, ++revision, 1, 0), null));

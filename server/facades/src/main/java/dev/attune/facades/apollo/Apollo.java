@@ -1,6 +1,5 @@
 package dev.attune.facades.apollo;
 
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.facades.FollowedFiles;
 import dev.attune.facades.NodeAddresses;
 import dev.attune.facades.PollingInstances;
@@ -68,8 +67,7 @@ public final class Apollo implements ForeignProtocol {
                         environment,
                         services.files(),
                         services.settings(),
-                        new Drafts(services.files(), services.publisher(), services.changes()),
-                        () -> services.isEnabled(Behavior.UNREADABLE_SECRETS_FAIL))
+                        new Drafts(services.files(), services.publisher(), services.changes()))
                 .mount(table);
         new ApplicationRoutes(environment, services.files()).mount(table);
         new NotServed(name()).mount(table);

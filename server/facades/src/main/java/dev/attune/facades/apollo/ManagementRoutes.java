@@ -47,7 +47,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 
 /** The part of Apollo's management API that build tools call: the items of a namespace, and its releases. */
 final class ManagementRoutes implements Routes {
@@ -71,16 +70,9 @@ final class ManagementRoutes implements Routes {
     private final FileService files;
     private final SettingsService settings;
     private final Drafts drafts;
-    private final BooleanSupplier refusesMasks;
 
     /** @param environment the environment that Apollo's {@code PRO} maps to; others keep their names */
-    ManagementRoutes(
-            String environment,
-            FileService files,
-            SettingsService settings,
-            Drafts drafts,
-            BooleanSupplier refusesMasks) {
-        this.refusesMasks = refusesMasks;
+    ManagementRoutes(String environment, FileService files, SettingsService settings, Drafts drafts) {
         this.settings = settings;
         this.environment = environment;
         this.files = files;
@@ -202,8 +194,7 @@ final class ManagementRoutes implements Routes {
     private ObjectNode requireReadable(Coordinate file, ObjectNode item) {
         boolean masked = item.path("value").asText().equals(MASK)
                 || item.findPath("oldValue").asText().equals(MASK);
-        if (masked && refusesMasks.getAsBoolean())
-            throw refuseSecret(file, item.path("key").asText());
+        if (masked) throw refuseSecret(file, item.path("key").asText());
         return item;
     }
 

@@ -190,7 +190,6 @@ final class Namespaces {
         Map<String, String> keys = content.keys();
         if (!isProperties(content.file()) || keys == null) return Map.of(CONTENT, ServedText.of(content));
         Map<String, String> written = new LinkedHashMap<>();
-        // A key that is in no layer is a legacy alias, which only Attune's own clients get.
         for (String key : keys.keySet())
             for (FileLayer layer : content.layers()) {
                 String value = layer.keys() == null ? null : layer.keys().get(key);

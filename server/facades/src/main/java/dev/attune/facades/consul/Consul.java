@@ -1,7 +1,6 @@
 package dev.attune.facades.consul;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.facades.unserved.NotServed;
 import dev.attune.http.Credential;
 import dev.attune.http.Facade;
@@ -46,8 +45,7 @@ public final class Consul implements ForeignProtocol {
                 .facade(new Facade("consul", "/", false, Credential.token(Consul::token), Consul::rewriteError));
         String named = settings.getOrDefault(DATACENTER, "");
         String datacenter = named.isEmpty() ? "dc1" : named;
-        ConsulParameters checked = new ConsulParameters(
-                table, datacenter, () -> !named.isEmpty() || services.isEnabled(Behavior.CONSUL_DATACENTER_CHECKED));
+        ConsulParameters checked = new ConsulParameters(table, datacenter);
         ConsulStatusRoutes status = new ConsulStatusRoutes(services.host(), datacenter);
         status.mount(checked);
         RevisionClock clock = new RevisionClock(System::nanoTime);

@@ -10,7 +10,6 @@ import dev.attune.services.keyspace.ReadLevel;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 
 /** Adds routes that apply or refuse the parameters which all of Consul's calls share. */
 final class ConsulParameters {
@@ -18,10 +17,8 @@ final class ConsulParameters {
 
     private final RouteTable table;
     private final String datacenter;
-    private final BooleanSupplier checksDatacenter;
 
-    ConsulParameters(RouteTable table, String datacenter, BooleanSupplier checksDatacenter) {
-        this.checksDatacenter = checksDatacenter;
+    ConsulParameters(RouteTable table, String datacenter) {
         this.table = table;
         this.datacenter = datacenter;
     }
@@ -45,7 +42,7 @@ final class ConsulParameters {
 
     private CompletableFuture<Reply> handle(Route route, Request request) {
         String wanted = request.query("dc").orElse("");
-        if (!wanted.isEmpty() && !wanted.equalsIgnoreCase(datacenter) && checksDatacenter.getAsBoolean())
+        if (!wanted.isEmpty() && !wanted.equalsIgnoreCase(datacenter))
             return ConsulReplies.text(500, "No path to datacenter (this one is " + datacenter + ")")
                     .now();
         requireDefault("namespace", request.query("ns"));

@@ -19,7 +19,7 @@ enum Bucketing {
 
     static Bucketing parse(String value) {
         return switch (value) {
-            case "current" -> CURRENT;
+            case "", "current" -> CURRENT;
             case "legacy" -> LEGACY;
             default -> throw new IllegalArgumentException(SETTING + ": " + value + " (expected: current or legacy)");
         };

@@ -18,7 +18,6 @@ import dev.attune.model.config.ConfigUpdate;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Parses each flag file once for all callers, and counts the files that watches retain in the memory budget. Thread-safe. */
@@ -27,7 +26,7 @@ final class FlagCache {
     // A file counts as at least this multiple of its text, and as more if its JSON is dense.
     private static final int WEIGHT = 16;
 
-    private final Supplier<Bucketing> bucketing;
+    private final Bucketing bucketing;
     private final MemoryPool share;
     private final Reservation held;
     private final Cache<HashCode, Parsed> recent = Caches.createSoft(UNWATCHED_MAX);
@@ -46,7 +45,7 @@ final class FlagCache {
      */
     record Parsed(HashCode digest, FlagSet flags, long bytes) {}
 
-    FlagCache(Supplier<Bucketing> bucketing, MemoryPool share) {
+    FlagCache(Bucketing bucketing, MemoryPool share) {
         this.bucketing = bucketing;
         this.share = share;
         this.held = share.reservation();
@@ -62,10 +61,9 @@ final class FlagCache {
                     ErrorCode.TOO_LARGE,
                     "The flag file has more than " + share.idleLimit() / WEIGHT
                             + " characters, this node's limit (derived from ATTUNE_HEAP).");
-        Bucketing algorithm = bucketing.get();
         HashCode digest = Hashing.sha256()
                 .newHasher()
-                .putBoolean(algorithm == Bucketing.LEGACY)
+                .putBoolean(bucketing == Bucketing.LEGACY)
                 .putString(text, StandardCharsets.UTF_8)
                 .hash();
         Parsed parsed = find(digest);
@@ -79,7 +77,7 @@ final class FlagCache {
                         ErrorCode.TOO_LARGE,
                         "The parsed flag file needs more than " + share.idleLimit()
                                 + " bytes, this node's limit (derived from ATTUNE_HEAP).");
-            FlagSet flags = FlagSet.parse(text, algorithm);
+            FlagSet flags = FlagSet.parse(text, bucketing);
             long bytes = Math.max((long) text.length() * WEIGHT, treeBytes + flags.copiedRuleBytes());
             parsed = new Parsed(digest, flags, bytes + flags.estimateInheritedBytes());
             recent.put(digest, parsed);

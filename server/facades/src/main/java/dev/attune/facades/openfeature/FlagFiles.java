@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Reads and watches the flags that a caller's selector matches, and lists the caller as an instance. Thread-safe; never blocks. */
@@ -34,7 +33,7 @@ final class FlagFiles {
     private final MemoryPool watches;
 
     /** The options of the compatibility API. */
-    record Options(String environment, String defaultApplication, Supplier<Bucketing> bucketing) {}
+    record Options(String environment, String defaultApplication, Bucketing bucketing) {}
 
     /** Receives the current flags and then each change. Called by one thread at a time; must not block. */
     interface Listener {

@@ -1,6 +1,5 @@
 package dev.attune.facades.openfeature;
 
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.facades.FollowedFiles;
 import dev.attune.facades.PollingInstances;
 import dev.attune.facades.unserved.NotServed;
@@ -22,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /** The OpenFeature Remote Evaluation Protocol on the configured port, and flagd's services on two ports below it. */
 public final class OpenFeature implements ForeignProtocol {
@@ -54,7 +52,7 @@ public final class OpenFeature implements ForeignProtocol {
                 new FlagFiles.Options(
                         Names.require(ENVIRONMENT, settings.getOrDefault(ENVIRONMENT, "")),
                         Names.require(APPLICATION, settings.getOrDefault(APPLICATION, "")),
-                        selectBucketing(settings.getOrDefault(Bucketing.SETTING, ""), services)),
+                        Bucketing.parse(settings.getOrDefault(Bucketing.SETTING, ""))),
                 new FollowedFiles(services),
                 new PollingInstances(services, INSTANCE_EXPIRY),
                 services.streams().memory());
@@ -75,13 +73,6 @@ public final class OpenFeature implements ForeignProtocol {
         RouteTable sync = createTable(ConnectError::rewrite)
                 .addStreamingProtocol(createEndpoint(services, new SyncCalls(files).methods()));
         return new TreeMap<>(Map.of(0, ofrep, SYNC, sync, EVALUATION, evaluation));
-    }
-
-    private static Supplier<Bucketing> selectBucketing(String option, Services services) {
-        if (option.isEmpty())
-            return () -> services.isEnabled(Behavior.FLAGD_BUCKETING) ? Bucketing.CURRENT : Bucketing.LEGACY;
-        Bucketing chosen = Bucketing.parse(option);
-        return () -> chosen;
     }
 
     private static GrpcEndpoint createEndpoint(Services services, List<GrpcMethod> methods) {

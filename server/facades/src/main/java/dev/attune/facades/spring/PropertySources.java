@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,10 +46,10 @@ final class PropertySources {
     private static final int APPLICATIONS_MAX = 16;
 
     private final FollowedFiles followed;
-    private final BooleanSupplier verbatimBooleans;
+    private final boolean verbatimBooleans;
 
     /** @param verbatimBooleans whether YAML's booleans keep their spelling */
-    PropertySources(FollowedFiles followed, BooleanSupplier verbatimBooleans) {
+    PropertySources(FollowedFiles followed, boolean verbatimBooleans) {
         this.followed = followed;
         this.verbatimBooleans = verbatimBooleans;
     }
@@ -151,7 +150,7 @@ final class PropertySources {
     private void documents(FileLayer layer, Set<String> active, boolean escaped, Consumer<Source> sources) {
 
         Document document = Document.of(layer, NodeLimits.parsing());
-        List<Part> documents = verbatimBooleans.getAsBoolean() ? document.documents() : document.normalizeBooleans();
+        List<Part> documents = verbatimBooleans ? document.documents() : document.normalizeBooleans();
         for (int i = documents.size() - 1; i >= 0; i--) {
             if (!document.documents().get(i).isFor(active)) continue;
             Map<String, String> keys = new LinkedHashMap<>();

@@ -1,7 +1,6 @@
 package dev.attune.facades.spring;
 
 import dev.attune.access.Permission;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.facades.FollowedFiles;
 import dev.attune.facades.PollingInstances;
 import dev.attune.http.Credential;
@@ -22,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 
 /** The compatibility API for Spring Cloud Config clients. */
 public final class SpringConfig implements ForeignProtocol {
@@ -31,7 +29,7 @@ public final class SpringConfig implements ForeignProtocol {
 
     private static final String BASIC = "Basic ";
     private static final String BOOLEANS = "booleans";
-    private static final String NORMALIZED = "normalized";
+    private static final String VERBATIM = "verbatim";
 
     @Override
     public String name() {
@@ -52,17 +50,14 @@ public final class SpringConfig implements ForeignProtocol {
     public SortedMap<Integer, RouteTable> serve(Map<String, String> settings, Services services) {
         String environment = Names.require("env", settings.getOrDefault("env", ""));
         String booleans = settings.getOrDefault(BOOLEANS, "");
-        if (!List.of("", NORMALIZED, "verbatim").contains(booleans))
+        if (!List.of("", "normalized", VERBATIM).contains(booleans))
             throw new IllegalArgumentException(BOOLEANS + ": " + booleans + " (expected: normalized or verbatim)");
-        BooleanSupplier verbatim = () -> booleans.isEmpty()
-                ? !services.isEnabled(Behavior.SPRING_BOOLEANS_NORMALIZED)
-                : !booleans.equals(NORMALIZED);
         Credential credential = Credential.token(SpringConfig::token);
         RouteTable table = new RouteTable()
                 .facade(new Facade(name(), "/", false, credential, SpringConfigErrors::translateProblem));
         new EnvironmentRoutes(
                         environment,
-                        new PropertySources(new FollowedFiles(services), verbatim),
+                        new PropertySources(new FollowedFiles(services), booleans.equals(VERBATIM)),
                         new PollingInstances(services, INSTANCE_EXPIRY))
                 .mount(table);
         new EncryptionRoutes(environment, services.files()).mount(table);

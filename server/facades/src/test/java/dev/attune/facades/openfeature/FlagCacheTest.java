@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 final class FlagCacheTest {
     private final MemoryPool share = new MemoryPool("files", () -> 1_000_000);
-    private final FlagCache cache = new FlagCache(() -> Bucketing.CURRENT, share);
+    private final FlagCache cache = new FlagCache(Bucketing.CURRENT, share);
 
     @Test
     void watchedFiles_areCountedOnceAndRefusedBeyondTheShare() {

@@ -7,7 +7,6 @@ import com.unboundid.ldap.sdk.SearchRequest;
 import com.unboundid.ldap.sdk.SearchResultEntry;
 import com.unboundid.ldap.sdk.SimpleBindRequest;
 import com.unboundid.ldap.sdk.experimental.DraftBeheraLDAPPasswordPolicy10RequestControl;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.auth.LoginService;
@@ -59,10 +58,6 @@ public final class LdapDirectory {
         this.mapping = new GroupMapping(ignoringCase(options.roles()), ignoringCase(options.renamedGroups()));
         this.userAttributes = Stream.concat(nameAttributes.stream(), LdapAccounts.ATTRIBUTES.stream())
                 .toArray(String[]::new);
-        if (!options.groupBaseStated())
-            LOG.warn(
-                    "event=ldap-group-base-missing reason=\"without --ldap-group-base-dn, a group anywhere in the directory can give a role;"
-                            + " from compatibility level 3, LDAP logins fail\"");
     }
 
     private static <V> Map<String, V> ignoringCase(Map<String, V> byGroup) {
@@ -77,9 +72,6 @@ public final class LdapDirectory {
      * @throws AttuneException {@code UNAVAILABLE} if no server responds, {@code FAILED_PRECONDITION} if the settings are wrong
      */
     Optional<LoginService.Person> authenticate(String typedName, String password, LoginService logins) {
-        if (!options.groupBaseStated()
-                && logins.compatibilityLevel().enables(CompatibilityLevel.Behavior.LDAP_GROUP_BASE_REQUIRED))
-            throw failure(ErrorCode.FAILED_PRECONDITION, "the node needs --ldap-group-base-dn", null);
         try (LDAPConnection connection = connect()) {
             List<SearchResultEntry> found = connection
                     .search(options.users().toRequest(Map.of("name", typedName), userAttributes))

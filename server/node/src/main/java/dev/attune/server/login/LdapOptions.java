@@ -10,7 +10,6 @@ import java.util.Optional;
  *
  * @param account the account that searches; empty to search anonymously
  * @param nameAttribute empty for {@code sAMAccountName}, or else {@code uid}
- * @param groupBaseStated false if the groups are searched below the users' base DN
  * @param roles the role for each group's {@code cn}
  * @param renamedGroups Attune's group for each directory group that has another name
  */
@@ -20,7 +19,6 @@ public record LdapOptions(
         LdapSearch users,
         Optional<String> nameAttribute,
         LdapSearch groups,
-        boolean groupBaseStated,
         Map<String, Role> roles,
         Map<String, String> renamedGroups) {
     public LdapOptions {

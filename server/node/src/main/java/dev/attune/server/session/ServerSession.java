@@ -12,7 +12,6 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.OperationResult;
-import dev.attune.model.rollout.RestartScope;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.model.session.ClientFrameCodec;
 import dev.attune.model.session.FrameBatch;
@@ -469,14 +468,12 @@ final class ServerSession implements ClientFrame.Handler {
                     : instances.joined(principal, spec, criteria.files(), frame.votes(), host);
             Voters voters = observes
                     ? Voters.NONE
-                    : services.fleet()
-                            .voters()
-                            .with(new ClientTraits(RestartScope.ALL, frame.resumeAfterRevision() == 0));
+                    : services.fleet().voters().with(new ClientTraits(true, frame.resumeAfterRevision() == 0));
             Reservation waiting = services.memory().subscriptions().reservation();
             waiting.resize(criteria.estimateBytes());
             SessionInstance one = new SessionInstance(spec, entry, waiting, observes, criteria.receipts());
             present.put(frame.id(), one);
-            Runnable start = () -> one.start(wanted, feed, voters.withDryRuns());
+            Runnable start = () -> one.start(wanted, feed, voters);
             if (throttle.admit(one, frame.resumeAfterRevision() > 0, () -> loop.runOnContext(go -> start.run())))
                 start.run();
         });

@@ -50,7 +50,7 @@ final class SessionInstance {
         SubscriptionService.Subscription started = voter.start(subscribe, sink, subscription -> {
             // The subscription may have ended during its start.
             Voters registry = closed ? Voters.NONE : voters;
-            return registry.joinedWithRestarts(spec, subscription);
+            return registry.joined(spec, subscription);
         });
         waiting.close();
         feed.attach(new Feed.Source(started::resume, started::close));

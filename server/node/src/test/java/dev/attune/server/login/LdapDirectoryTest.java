@@ -45,7 +45,7 @@ final class LdapDirectoryTest {
     private final LoginService logins =
             new LoginService(new KeyspaceClient(store), new Audit(Clock.systemUTC()), Clock.systemUTC());
     private final LoginRecheck recheck = new LoginRecheck(logins, Optional::empty, new TaskFailures("n1"));
-    private final LdapDirectory directory = createDirectory(true);
+    private final LdapDirectory directory = createDirectory();
 
     LdapDirectoryTest() throws LDAPException {}
 
@@ -71,14 +71,13 @@ final class LdapDirectoryTest {
         server.add("dn: cn=" + name + "," + BASE, "objectClass: top", "cn: " + name, "member: " + ANN);
     }
 
-    private LdapDirectory createDirectory(boolean groupBaseStated) {
+    private LdapDirectory createDirectory() {
         return new LdapDirectory(new LdapOptions(
                 List.of(new LdapServer("ldap://127.0.0.1:" + server.getListenPort(), Optional.empty(), true)),
                 Optional.empty(),
                 new LdapSearch(BASE, "(mail={name})"),
                 Optional.empty(),
                 new LdapSearch(BASE, "(member={dn})"),
-                groupBaseStated,
                 Map.of("sre", Role.ADMIN, "developers", Role.READER),
                 Map.of()));
     }
@@ -142,13 +141,5 @@ final class LdapDirectoryTest {
         for (int i = 0; i < 5; i++) addGroup("list" + i);
 
         assertThat(readRole(logIn(directory))).contains(Role.ADMIN);
-    }
-
-    @Test
-    void missingGroupBase_refusesLoginsFromLevel3() {
-        assertThatThrownBy(() -> logIn(createDirectory(false))).hasMessageContaining("--ldap-group-base-dn");
-
-        store.setCompatibilityLevel(2);
-        assertThat(readRole(logIn(createDirectory(false)))).contains(Role.ADMIN);
     }
 }

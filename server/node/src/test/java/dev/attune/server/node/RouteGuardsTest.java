@@ -70,7 +70,6 @@ final class RouteGuardsTest {
         clients.forEach(AttuneClient::close);
         clients.clear();
         databaseMillis.set(50);
-        call("PUT", "cluster/level", "{'level': 6}");
     }
 
     @AfterAll
@@ -130,31 +129,6 @@ final class RouteGuardsTest {
                 seen -> seen.path("paused").asBoolean() || seen.path("ended").asBoolean());
         assertThat(stopped.path("reason").asText()).contains("the new leader lacks the metrics");
         call("POST", path + "/abort", "");
-    }
-
-    @Test
-    void rejectedRoute_isCommittedWithAWarningAtLevel5() throws Exception {
-        call("PUT", "cluster/level", "{'level': 5}");
-        startFleet("earlier");
-
-        JsonNode end = await(release("earlier", "status=401", "[{'count':1,'seconds':5}]"), seen -> seen.path("ended")
-                .asBoolean());
-
-        assertThat(end.path("phase").asText()).as(end.toString()).isEqualTo("COMMITTED");
-        assertThat(end.at("/judged/0/codedWarnings/0/message").asText()).contains("level 6", "/pay get 4xx responses");
-    }
-
-    @Test
-    void applicationWithoutACanary_isNamedAtLevel5() throws Exception {
-        call("PUT", "cluster/level", "{'level': 5}");
-        startFleet("left");
-        startFleet("right");
-
-        JsonNode end = await(release("left right", "other=1", "[{'count':1,'seconds':1}]"), seen -> seen.path("ended")
-                .asBoolean());
-
-        String other = end.at("/judged/0/applications/0/application").asText().equals("left") ? "right" : "left";
-        assertThat(end.at("/judged/0/codedWarnings").toString()).contains("did not judge prod/" + other);
     }
 
     /** Starts three instances, and waits until they have a history. A filter answers /pay unless the key status is 200. */

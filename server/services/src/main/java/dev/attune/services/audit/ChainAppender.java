@@ -7,7 +7,6 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import java.util.ArrayList;
@@ -16,9 +15,7 @@ import java.util.Optional;
 
 /** Appends the records that are pending now to the audit chain. Not thread-safe; blocks. */
 final class ChainAppender {
-    // Two operations per copied record and one for the head must stay within the store's limit of 128.
     private static final int RECORDS_AT_ONCE = 60;
-    private static final ClusterFeature PAGES = ClusterFeature.FIFTH_LEVEL;
 
     private final KeyspaceClient store;
     private AuditLink.Head head;
@@ -45,7 +42,7 @@ final class ChainAppender {
             stored.add(each);
         }
 
-        List<Operation> writes = new ArrayList<>(usesPages() ? addToPages(stored) : copyToLinks(stored));
+        List<Operation> writes = new ArrayList<>(addToPages(stored));
         writes.add(Operation.Put.of(AuditLink.Head.key(), head.encode()));
         Compare same = Compare.modRevisionIs(AuditLink.Head.key(), headRevision);
         KeyspaceClient.Done done = store.run(new Operation.Txn(List.of(same), writes, List.of()));
@@ -53,11 +50,6 @@ final class ChainAppender {
         headRevision = done.revision();
         WriteLog.logUnchecked(stored);
         return true;
-    }
-
-    /** Pages wait for the level that rules out a downgrade. Lowering it again does not allow one, so they stay. */
-    private boolean usesPages() {
-        return head.paged() != null || (store.compatibilityLevel().number() >= PAGES.level() && store.supports(PAGES));
     }
 
     private List<Operation> addToPages(List<KeyValue> records) {
@@ -80,17 +72,5 @@ final class ChainAppender {
                         headRevision == 0 ? ReadLevel.STALE : ReadLevel.atLeast(headRevision))
                 .map(each -> ChainPage.decode(each.value()))
                 .orElseGet(() -> new ChainPage(head.number() + 1, head.hash(), List.of()));
-    }
-
-    private List<Operation> copyToLinks(List<KeyValue> stored) {
-        List<Operation> writes = new ArrayList<>();
-        for (KeyValue each : stored) {
-            AuditLink link = AuditLink.after(
-                    head.hash(), head.number() + 1, each.createRevision(), AuditRecord.decode(each.value()));
-            writes.add(Operation.Put.of(link.key(), link.encode()));
-            writes.add(Operation.Delete.of(each.key()));
-            head = new AuditLink.Head(link.number(), link.hash());
-        }
-        return writes;
     }
 }

@@ -16,7 +16,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +36,8 @@ public final class AccessHolderReader {
         view.range(Scope.allGroups()).forEach(each -> groups.put(Scope.groupOf(each.key()), each.value()));
     }
 
-    /** Returns the day since which all nodes record the use of tokens, if they do. */
-    public Optional<LocalDate> usesRecordedSince() {
+    /** Returns the day since which the use of tokens is recorded. */
+    public LocalDate usesRecordedSince() {
         return uses.recordedSince();
     }
 
@@ -77,16 +76,12 @@ public final class AccessHolderReader {
         Map<AccessReview.Source, FilePermissions> parts = new LinkedHashMap<>();
         parts.put(new AccessReview.Source(role.word(), null, null), FilePermissions.of(role));
         for (Grant each : scope.grants())
-            parts.put(
-                    new AccessReview.Source(null, null, each.describe()),
-                    new FilePermissions(List.of(each), all.foldersOnly()));
+            parts.put(new AccessReview.Source(null, null, each.describe()), new FilePermissions(List.of(each)));
         for (String group : scope.groups()) {
             Bytes stored = groups.get(group);
             if (stored == null) continue;
             for (Grant each : Scope.decode(stored).grants())
-                parts.put(
-                        new AccessReview.Source(null, group, each.describe()),
-                        new FilePermissions(List.of(each), all.foldersOnly()));
+                parts.put(new AccessReview.Source(null, group, each.describe()), new FilePermissions(List.of(each)));
         }
         visitor.accept(new AccessHolder(kind, name, detail, all, parts, activity));
     }

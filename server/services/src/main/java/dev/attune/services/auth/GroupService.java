@@ -50,7 +50,6 @@ public final class GroupService {
         caller.require(Permission.ADMIN);
         Scope group = new Scope(grants, List.of(), keys);
         Bytes key = Scope.groupKey(name);
-        group.requireFeatures(reads);
         group.checkGrants(reads, caller);
         return new Transactions(reads).run(view -> {
             Optional<KeyValue> before = view.get(key);

@@ -3,14 +3,12 @@ package dev.attune.services.auth;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import java.security.SecureRandom;
@@ -102,11 +100,6 @@ public final class LoginService {
         return listGroups().stream().filter(person.groups()::contains).toList();
     }
 
-    /** Returns the level whose defaults logins follow. */
-    public CompatibilityLevel compatibilityLevel() {
-        return reads.compatibilityLevel();
-    }
-
     /** Returns the names that have an active login from a source. */
     public Set<String> listNames(LoginSource source) {
         return logins("").stream()
@@ -150,7 +143,6 @@ public final class LoginService {
         String token = TokenService.generate(random);
         TokenRecord created =
                 new TokenRecord(TokenRecord.hashOf(token), name, role, now, now + VALID.toMillis(), scope, source);
-        reads.requireFeatureIf(created.needsSource(), ClusterFeature.USERS);
         List<Operation> writes = new ArrayList<>();
         findSurplus(logins(""), name, now).forEach(each -> writes.addAll(end(each)));
         writes.add(Operation.Put.of(created.key(), created.value()));

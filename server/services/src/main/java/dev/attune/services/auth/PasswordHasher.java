@@ -18,8 +18,6 @@ public final class PasswordHasher {
 
     private static final int LENGTH_MAX = 256;
 
-    // Applies below the compatibility level that enforces PasswordRules.
-    private static final int LENGTH_MIN = 10;
     private static final int SALT_BYTES = 16;
     private static final int HASH_BITS = 512;
     // Without the characters that are easily confused, such as 0 and o.
@@ -50,12 +48,12 @@ public final class PasswordHasher {
         return password.toString();
     }
 
-    /** Hashes a new password. Fails with {@code INVALID_ARGUMENT} if it is too short or too long. */
+    /** Hashes a new password. Fails with {@code INVALID_ARGUMENT} if it is too long. */
     Hash hash(String password) {
         int length = password.codePointCount(0, password.length());
-        if (length < LENGTH_MIN || length > LENGTH_MAX)
+        if (length > LENGTH_MAX)
             throw new AttuneException(
-                    ErrorCode.INVALID_ARGUMENT, "password: too short or too long (expected: 15 to 256 characters)");
+                    ErrorCode.INVALID_ARGUMENT, "password: too long (expected: 15 to 256 characters)");
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
         Base64.Encoder base64 = Base64.getEncoder();

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.access.Grant;
 import dev.attune.access.KeyGrant;
 import dev.attune.access.Principal;
-import dev.attune.access.Verb;
 import dev.attune.config.record.Records;
 import dev.attune.config.settings.PackedStrings;
 import dev.attune.model.Bytes;
@@ -13,7 +12,6 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.files.UnknownName;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import java.util.List;
@@ -24,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param grants the direct grants on files
  * @param groups the groups whose grants are inherited; empty for a group
- * @param keys the grants on raw keys; older nodes ignore them and deny the access
+ * @param keys the grants on raw keys
  */
 public record Scope(
         List<Grant> grants, List<String> groups, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<KeyGrant> keys) {
@@ -33,7 +31,7 @@ public record Scope(
 
     public static final int GROUPS_MAX = 32;
 
-    private static final int GRANTS_MAX = 64;
+    static final int GRANTS_MAX = 64;
 
     private static final String FOLDER = "group/";
     private static final Bytes NONE_STORED = NONE.encode();
@@ -73,15 +71,13 @@ public record Scope(
         return stored.equals(NONE_STORED) ? NONE : Records.read(stored, Scope.class);
     }
 
-    /** Refuses a verb that the level lacks, and warns of unknown groups. A grant often precedes its files, so its name is reported only if it resembles another. */
+    /** Warns of unknown groups. A grant often precedes its files, so its name is reported only if it resembles another. */
     void checkGrants(KeyspaceClient store, Principal caller) {
         checkGrants(store, caller, grants, groups);
     }
 
     /** Skips patterns, and the names into which a trust rule inserts a claim. */
     static void checkGrants(KeyspaceClient store, Principal caller, List<Grant> grants, List<String> groups) {
-        if (grants.stream().anyMatch(each -> each.verbs().contains(Verb.ISSUE_TOKEN)))
-            TokenDelegation.requireEnabled(store);
         for (String group : groups)
             if (UnknownName.isWellFormed(group)
                     && store.one(groupKey(group), ReadLevel.LINEARIZABLE).isEmpty())
@@ -106,15 +102,5 @@ public record Scope(
                                 UnknownName.isWellFormed(each.application()) ? each.application() : "")
                         .filter(name -> name.meant().isPresent())
                         .ifPresent(name -> name.warn("A grant"));
-    }
-
-    /** Fails while a node of an earlier version would misread this scope. */
-    void requireFeatures(KeyspaceClient store) {
-        store.requireFeatureIf(!keys.isEmpty(), ClusterFeature.KEY_GRANTS);
-        store.requireFeatureIf(
-                grants.stream().anyMatch(each -> each.verbs().contains(Verb.EMERGENCY)),
-                ClusterFeature.EMERGENCY_GRANTS);
-        store.requireFeatureIf(
-                grants.stream().anyMatch(each -> each.verbs().contains(Verb.OBSERVE)), ClusterFeature.OBSERVER_GRANTS);
     }
 }

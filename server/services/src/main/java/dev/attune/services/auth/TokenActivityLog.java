@@ -8,7 +8,6 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import java.time.Clock;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the day on which each token was last used. A request only marks its token in memory, and {@link #flush} stores each token at most
- * once a day. Earlier versions ignore these keys. Thread-safe; only {@link #mark} does not block.
+ * once a day. Thread-safe; only {@link #mark} does not block.
  */
 public final class TokenActivityLog {
     /** The time between two calls of {@link #flush}. */
@@ -40,7 +39,7 @@ public final class TokenActivityLog {
     private final Clock clock;
     private final Map<String, Long> markedDays = new ConcurrentHashMap<>();
 
-    /** The epoch days on which all nodes have recorded uses. A downgrade ends the period. */
+    /** The epoch days on which uses were recorded. A gap, as after the restore of a backup, ends the period. */
     record Period(long firstDay, long lastDay) {}
 
     TokenActivityLog(KeyspaceClient store, Clock clock) {
@@ -68,9 +67,8 @@ public final class TokenActivityLog {
         Map<String, Long> marked = Map.copyOf(markedDays);
         List<Operation> writes = new ArrayList<>();
         marked.forEach((id, day) -> planWrite(id, day).ifPresent(writes::add));
-        extendPeriod()
-                .filter(each -> !readPeriod().equals(Optional.of(each)))
-                .ifPresent(each -> writes.add(Operation.Put.of(PERIOD_KEY, Records.write(each))));
+        Period period = extendPeriod();
+        if (!readPeriod().equals(Optional.of(period))) writes.add(Operation.Put.of(PERIOD_KEY, Records.write(period)));
         for (int i = 0; i < writes.size(); i += TOKENS_PER_WRITE)
             store.run(new Operation.Txn(
                     List.of(), writes.subList(i, Math.min(writes.size(), i + TOKENS_PER_WRITE)), List.of()));
@@ -95,14 +93,13 @@ public final class TokenActivityLog {
         return Long.parseLong(stored.value().toUtf8());
     }
 
-    /** Returns the period up to today; empty while a node of an earlier version records nothing. */
-    private Optional<Period> extendPeriod() {
-        if (!store.supports(ClusterFeature.SIXTH_LEVEL)) return Optional.empty();
+    /** Returns the period up to today. */
+    private Period extendPeriod() {
         long today = today();
-        return Optional.of(readPeriod()
+        return readPeriod()
                 .filter(each -> each.lastDay >= today - 1)
                 .map(each -> new Period(each.firstDay, Math.max(each.lastDay, today)))
-                .orElse(new Period(today, today)));
+                .orElse(new Period(today, today));
     }
 
     private Optional<Period> readPeriod() {
@@ -117,30 +114,22 @@ public final class TokenActivityLog {
                 Integer.MAX_VALUE,
                 ReadLevel.LINEARIZABLE,
                 each -> days.merge(each.key().toUtf8().substring(FOLDER.size()), decodeDay(each), Math::max));
-        return new LastUses(days, extendPeriod().map(each -> LocalDate.ofEpochDay(each.firstDay)));
+        return new LastUses(days, LocalDate.ofEpochDay(extendPeriod().firstDay));
     }
 
     private long today() {
         return clock.millis() / DAY_MILLIS;
     }
 
-    /**
-     * The epoch day of each token's last use.
-     *
-     * @param recordedSince empty while a node records nothing
-     */
-    public record LastUses(Map<String, Long> days, Optional<LocalDate> recordedSince) {
+    /** The epoch day of each token's last use. */
+    public record LastUses(Map<String, Long> days, LocalDate recordedSince) {
         /** Returns null for a login, whose use is not recorded. */
         public @Nullable TokenActivity describe(TokenRecord token) {
             if (token.isOfLogin()) return null;
             Long day = days.get(token.id());
             if (day != null) return new TokenActivity(LocalDate.ofEpochDay(day).toString(), null);
             LocalDate created = LocalDate.ofEpochDay(token.createdMillis() / DAY_MILLIS);
-            return new TokenActivity(
-                    null,
-                    recordedSince
-                            .map(since -> (since.isAfter(created) ? since : created).toString())
-                            .orElse(null));
+            return new TokenActivity(null, (recordedSince.isAfter(created) ? recordedSince : created).toString());
         }
     }
 }

@@ -5,12 +5,10 @@ import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
 import dev.attune.access.Verb;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.services.files.UnknownName;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ListLimit;
 import java.time.Duration;
@@ -32,25 +30,12 @@ final class TokenDelegation {
     private TokenDelegation() {}
 
     /** Returns whether a new token is a delegated one. An administrator chooses that by its name. */
-    static boolean applies(KeyspaceClient store, Principal caller, String name) {
-        return !caller.may(Permission.ADMIN) || (name.contains("/") && isEnabled(store));
-    }
-
-    private static boolean isEnabled(KeyspaceClient store) {
-        return store.compatibilityLevel().enables(CompatibilityLevel.Behavior.DELEGATED_TOKENS);
-    }
-
-    static void requireEnabled(KeyspaceClient store) {
-        if (!isEnabled(store))
-            throw new AttuneException(
-                    ErrorCode.FAILED_PRECONDITION,
-                    "The verb issue-token needs compatibility level 6. See what it changes: attune cluster level");
-        store.requireFeature(ClusterFeature.SIXTH_LEVEL);
+    static boolean applies(Principal caller, String name) {
+        return !caller.may(Permission.ADMIN) || name.contains("/");
     }
 
     /** Checks that the caller may create this token. */
     static void requireIssuable(KeyspaceClient store, Principal caller, TokenRecord token) {
-        requireEnabled(store);
         requireValid(token);
         if (caller.may(Permission.ADMIN)) return;
         for (Grant grant : token.scope().grants()) {
@@ -98,7 +83,7 @@ final class TokenDelegation {
                     ErrorCode.INVALID_ARGUMENT, "A delegated token must expire within 366 days, as with --days 90.");
     }
 
-    /** Returns whether the caller may see and revoke a token. That holds at every level, so that a team can always end what it has issued. */
+    /** Returns whether the caller may see and revoke a token. */
     static boolean mayManage(Principal caller, TokenRecord token) {
         if (caller.may(Permission.ADMIN)) return true;
         for (Grant grant : token.scope().grants())

@@ -102,21 +102,16 @@ public record TokenRecord(
 
     /** Encodes this record for storage. */
     public Bytes value() {
-        Encoder out = new Encoder()
-                .byteValue(isDelegated() ? VERSION : needsSource() ? VERSION_WITHOUT_ISSUER : VERSION_WITHOUT_SOURCE)
+        return new Encoder()
+                .byteValue(VERSION)
                 .text(name)
-                // As a scoped token without a scope: nodes that do not know the role read that, and allow it nothing.
-                .text((role == Role.MONITOR ? Role.SCOPED : role).word())
+                .text(role.word())
                 .varint(createdMillis)
                 .varint(expiresMillis)
-                .bytes(scope.encode());
-        if (isDelegated()) return out.text(source.name()).text(issuer).toBytes();
-        return (needsSource() ? out.text(source.name()) : out).toBytes();
-    }
-
-    /** Returns whether the source must be stored, which needs {@code ClusterFeature.USERS}. */
-    boolean needsSource() {
-        return source != impliedSource(name);
+                .bytes(scope.encode())
+                .text(source.name())
+                .text(issuer)
+                .toBytes();
     }
 
     /** In the formats without a source, exactly the names of OpenID Connect logins contain an {@code @}. */
@@ -139,6 +134,7 @@ public record TokenRecord(
         long created = in.varint();
         long expires = version == VERSION_WITHOUT_EXPIRY ? 0 : in.varint();
         Scope scope = version <= VERSION_WITHOUT_SCOPE ? Scope.NONE : Scope.decode(in.bytes());
+        // Earlier versions stored a monitor as a scoped token without a scope.
         if (role == Role.SCOPED && scope.equals(Scope.NONE)) role = Role.MONITOR;
         LoginSource source = version <= VERSION_WITHOUT_SOURCE ? impliedSource(name) : LoginSource.valueOf(in.text());
         String issuer = version <= VERSION_WITHOUT_ISSUER ? "" : in.text();

@@ -7,7 +7,6 @@ import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
 import dev.attune.api.access.TokenActivity;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.Authorizer;
 import dev.attune.http.memory.MappedList;
 import dev.attune.model.AttuneException;
@@ -23,7 +22,6 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.Futures;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -205,7 +203,7 @@ public final class TokenService implements Authorizer {
     public Created create(Principal caller, String name, Role role, Optional<Duration> validFor, Scope scope) {
         caller.require(Permission.ISSUE_TOKENS);
         requireScopeForRole(role, scope);
-        boolean delegated = TokenDelegation.applies(reads, caller, name);
+        boolean delegated = TokenDelegation.applies(caller, name);
         long now = clock.millis();
         long expiresMillis = validFor.map(
                         time -> now + requireValidLifetime(time).toMillis())
@@ -227,8 +225,6 @@ public final class TokenService implements Authorizer {
                 Operation.Put.of(created.key(), created.value()),
                 audit.record(
                         caller.name(), "token.create", created.id() + " " + name, AccessDetails.describe(created)));
-        scope.requireFeatures(reads);
-        reads.requireFeatureIf(created.needsSource(), ClusterFeature.USERS);
         reads.run(new Operation.Txn(List.of(), writes, List.of()));
         return new Created(token, created);
     }
@@ -297,7 +293,6 @@ public final class TokenService implements Authorizer {
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
                     "A login has the permissions of its user. Change those: attune user update NAME --role ROLE");
-        reads.requireFeature(ClusterFeature.USERS);
         TokenRecord updated = target.token().withAccess(role, scope);
         if (updated.isDelegated()) TokenDelegation.requireValid(updated);
         String detail =
@@ -481,11 +476,7 @@ public final class TokenService implements Authorizer {
 
     private FilePermissions toPermissions(Role role, GroupService.Resolved scope) {
         FilePermissions granted = scope.files().with(FilePermissions.of(role).grants());
-        // Reading the level costs a lookup, and few grants depend on it.
-        boolean foldersOnly =
-                granted.grants().stream().anyMatch(each -> each.file().contains("/"))
-                        && !keyspace.compatibilityLevel().enables(CompatibilityLevel.Behavior.OVERLAY_GRANTS);
-        return new FilePermissions(fileGrants.intern(granted.grants()), foldersOnly);
+        return new FilePermissions(fileGrants.intern(granted.grants()));
     }
 
     private static CompletableFuture<Principal> unknown() {

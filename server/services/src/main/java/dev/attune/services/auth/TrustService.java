@@ -13,7 +13,6 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.Futures;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
@@ -71,7 +70,6 @@ public final class TrustService {
     public void put(Principal caller, String name, TrustRule rule) {
         caller.require(Permission.ADMIN);
         rule.requireValid();
-        store.requireFeature(ClusterFeature.WORKLOAD_IDENTITY);
         Scope.checkGrants(store, caller, rule.grants(), rule.groups());
         // A rule can be narrowed while its issuer is down.
         TrustRule.IssuerKeys known =

@@ -3,7 +3,6 @@ package dev.attune.services.auth;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.http.memory.MappedList;
 import dev.attune.model.AttuneException;
 import dev.attune.model.CallerNames;
@@ -12,7 +11,6 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
@@ -78,7 +76,6 @@ public final class UserService {
         if (CallerNames.require(name).codePoints().noneMatch(Character::isLetterOrDigit))
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "name: only signs (expected: a letter or digit)");
         requireValidAccess(role, scope);
-        reads.requireFeature(ClusterFeature.USERS);
         String password = chosen.orElseGet(hasher::generate);
         UserRecord user = new UserRecord(name, role, scope, hashNew(name, password), audit.millis(), 0);
         List<Operation> writes =
@@ -217,9 +214,7 @@ public final class UserService {
 
     private PasswordHasher.Hash hashNew(String name, String password) {
         Optional<String> weakness = PasswordRules.findWeakness(name, password);
-        if (weakness.isPresent()
-                && reads.compatibilityLevel().enables(CompatibilityLevel.Behavior.WEAK_PASSWORDS_REFUSED))
-            throw new AttuneException(ErrorCode.INVALID_ARGUMENT, weakness.get());
+        if (weakness.isPresent()) throw new AttuneException(ErrorCode.INVALID_ARGUMENT, weakness.get());
         return hasher.hash(password);
     }
 

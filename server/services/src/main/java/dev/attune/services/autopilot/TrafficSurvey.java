@@ -25,7 +25,7 @@ public interface TrafficSurvey {
     /**
      * What the leader knows of one application. {@code ApplicationProtection} says what it gets.
      *
-     * @param senders null from a leader of an earlier version
+     * @param senders null if they are unknown
      */
     record Application(int instances, Visibility visibility, @Nullable Senders senders) {
         /** An application of which it knows nothing. */

@@ -12,7 +12,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 
 /**
- * The result of a write for one application. It is stored next to the audit log, and removed with the write's record. Earlier versions ignore it.
+ * The result of a write for one application. It is stored next to the audit log, and removed with the write's record.
  *
  * @param untilMillis the end of the bake time, in epoch milliseconds
  */
@@ -47,7 +47,7 @@ public record BakeRecord(String application, BakeVerdict verdict, long untilMill
         return verdict.result() == BakeVerdict.Result.BAKING && nowMillis <= untilMillis + OVERDUE_MILLIS;
     }
 
-    /** Returns the result for the API. A leader of an earlier version does not finish the bake time of its predecessor. */
+    /** Returns the result for the API. */
     public BakeInfo toInfo(long nowMillis) {
         if (verdict.result() != BakeVerdict.Result.BAKING)
             return new BakeInfo(application, verdict.result().word(), verdict.detail(), null);

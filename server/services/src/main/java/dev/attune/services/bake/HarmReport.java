@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The newest finding of an application's bake time. Earlier versions ignore it.
+ * The newest finding of an application's bake time.
  *
  * @param foundMillis in epoch milliseconds
  * @param suspects oldest first

@@ -8,10 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Harm} in a form that 07348159 can read too. The names are stored.
+ * The stored form of a {@link Harm}. The names are stored.
  *
- * @param kind the nearest symptom that this version knows, with figures of the same meaning
- * @param symptom null if it is {@code kind}
+ * @param symptom replaces {@code kind} in the records of earlier versions; otherwise null
  * @param work null for requests
  * @param mayBeRetries null for false
  */
@@ -28,15 +27,9 @@ record StoredHarm(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean mayBeRetries) {
 
     static StoredHarm of(Harm harm) {
-        Symptom kind =
-                switch (harm.symptom()) {
-                    case UNREADY -> Symptom.DIES;
-                    case ABANDONED -> Symptom.FAILS;
-                    case DIES, FAILS, REJECTS, REDIRECTS, SILENT, SLOWS, NEW_ERROR -> harm.symptom();
-                };
         return new StoredHarm(
-                kind,
-                kind == harm.symptom() ? null : harm.symptom(),
+                harm.symptom(),
+                null,
                 harm.subject(),
                 harm.instances(),
                 harm.before(),

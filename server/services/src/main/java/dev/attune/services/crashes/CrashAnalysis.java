@@ -56,9 +56,7 @@ final class CrashAnalysis {
         this.last = Collections.max(deaths, Comparator.comparingLong(Loss::lostMillis));
         // Another version may die for another reason.
         this.deaths = deaths.stream()
-                .filter(each -> each.version() == null
-                        || last.version() == null
-                        || each.version().equals(last.version()))
+                .filter(each -> each.version().equals(last.version()))
                 .toList();
         this.otherVersionsDie = this.deaths.size() < deaths.size();
     }
@@ -72,10 +70,9 @@ final class CrashAnalysis {
         GoodStarts good = GoodStarts.decode(view.get(GoodStarts.key(application)));
         String version = last.version();
         long uptimeMillis = Math.max(last.uptimeMillis(), findTypicalUptime(deaths));
-        Optional<GoodStarts.Start> start = version == null || !last.newProcess()
-                ? Optional.empty()
-                : good.findLast(version, last.overlays(), uptimeMillis);
-        if (version == null || start.isEmpty()) return running.or(() -> explainWithoutGoodStart(suspects));
+        Optional<GoodStarts.Start> start =
+                !last.newProcess() ? Optional.empty() : good.findLast(version, last.overlays(), uptimeMillis);
+        if (start.isEmpty()) return running.or(() -> explainWithoutGoodStart(suspects));
         Map<String, Long> releases = listReleases();
         StartComparison.Changes changes = new StartComparison(view, application, last.overlays())
                 .compare(start.get(), good.restartKeys(), version, releases);

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The subscriptions of this node that have recently ended, and those of new processes. They stay in memory, so a node that stops leaves none
@@ -52,7 +51,7 @@ public final class LostConnections {
      * @param exited whether it ended itself, with an exit code that is not known
      * @param cutOff whether the node closed it because of its token
      * @param departed whether the process stopped in an orderly way
-     * @param version the version of its code, or empty; null from a node of an earlier version
+     * @param version the version of its code, or empty
      */
     public record Loss(
             String instance,
@@ -65,7 +64,7 @@ public final class LostConnections {
             boolean exited,
             boolean cutOff,
             boolean departed,
-            @Nullable String version) {
+            String version) {
         boolean endsAStart() {
             return newProcess && uptimeMillis() < GoodStarts.PROVEN_MILLIS;
         }
@@ -79,8 +78,8 @@ public final class LostConnections {
         }
     }
 
-    /** The beginning of a connection, with the fields of a {@link Loss}. A node of an earlier version responds with those instead. */
-    record Start(String instance, boolean newProcess, long connectedMillis, @Nullable String version) {}
+    /** The beginning of a connection, with the fields of a {@link Loss}. */
+    record Start(String instance, boolean newProcess, long connectedMillis, String version) {}
 
     /** A process on its first connection. */
     record NewProcess(InstanceSpec spec, long connectedMillis) {
@@ -89,7 +88,7 @@ public final class LostConnections {
         }
     }
 
-    /** A node of an earlier version does not ask for departures, and would take them for deaths. */
+    /** @param withDepartures always true; the last release's nodes read this */
     record LossQuery(String environment, String application, boolean withDepartures, boolean onlyStarts) {}
 
     public LostConnections(Clock clock) {
@@ -107,7 +106,7 @@ public final class LostConnections {
         InstanceScope application = new InstanceScope(query.environment, query.application);
         if (query.onlyStarts) return Records.write(listStarts(application));
         List<Loss> all = new ArrayList<>(list(application));
-        if (query.withDepartures) all.addAll(listDepartures(application));
+        all.addAll(listDepartures(application));
         return Records.write(all);
     }
 
@@ -178,16 +177,6 @@ public final class LostConnections {
         @Override
         public Seat joined(InstanceSpec spec, SubscriptionService.Subscription subscription) {
             return lost.new WatchedSeat(spec, newProcess, next.joined(spec, subscription));
-        }
-
-        @Override
-        public Seat joinedWithRestarts(InstanceSpec spec, SubscriptionService.Subscription subscription) {
-            return lost.new WatchedSeat(spec, newProcess, next.joinedWithRestarts(spec, subscription));
-        }
-
-        @Override
-        public Voters withDryRuns() {
-            return new Registration(lost, next.withDryRuns(), newProcess);
         }
 
         @Override

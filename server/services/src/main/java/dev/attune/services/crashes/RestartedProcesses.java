@@ -9,7 +9,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Finds the processes that have crashed, and that a supervisor has started again. An eviction changes the host, and a deployment the version. */
@@ -40,6 +39,6 @@ final class RestartedProcesses {
     }
 
     private static List<String> toPlace(Start start) {
-        return List.of(PROCESS_ID.matcher(start.instance()).replaceFirst(""), Objects.toString(start.version(), ""));
+        return List.of(PROCESS_ID.matcher(start.instance()).replaceFirst(""), start.version());
     }
 }

@@ -46,9 +46,6 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
         votes.describeAbstentions().ifPresent(parts::add);
         Optional<String> silence = votes.describeSilence(any -> true);
         silence.ifPresent(parts::add);
-        // Earlier clients show only the summary.
-        if (keys.stream().anyMatch(each -> each.effect().equals(VoteResponse.UNCHECKED)))
-            parts.add("some keys were not checked");
         return new DryRunVote(
                 DryRunVote.Outcome.ACCEPTED, String.join("; ", parts), keys, listWarnings(silence.isPresent()));
     }
@@ -92,8 +89,8 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
         for (String application : votes.agreed().keySet()) {
             Integer count = omitted.get(application);
             if (count == null)
-                warnings.add(WarningCode.NOT_CHECKED.with(
-                        "no forecast from " + application + ": its client or node has an earlier version"));
+                warnings.add(
+                        WarningCode.NOT_CHECKED.with("no forecast from " + application + ": its client sends none"));
             else if (count > 0)
                 warnings.add(
                         WarningCode.NOT_CHECKED.with("the forecast omits " + count + " more keys of " + application));

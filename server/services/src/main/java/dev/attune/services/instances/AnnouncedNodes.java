@@ -1,15 +1,12 @@
 package dev.attune.services.instances;
 
 import dev.attune.config.instance.FleetView;
-import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.InstanceSummary;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
 import dev.attune.rollout.write.VoterRoster;
-import dev.attune.services.cluster.Member;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -22,13 +19,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The replicated knowledge about the instances of a scope, at one revision. */
-record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries, List<KeyValue> records) {
+record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries) {
     static CompletableFuture<AnnouncedNodes> read(Keyspace keyspace, InstanceScope scope, ReadLevel level) {
-        List<Operation> ranges = List.of(
-                Operation.Range.of(InstanceSummary.NODES),
-                Operation.Range.of(InstanceSummary.range(scope)),
-                Operation.Range.of(InstanceRecord.range(scope)),
-                Operation.Range.of(Member.ALL));
+        List<Operation> ranges =
+                List.of(Operation.Range.of(InstanceSummary.NODES), Operation.Range.of(InstanceSummary.range(scope)));
         return keyspace.read(new Operation.Txn(List.of(), ranges, List.of()), level)
                 .thenApply(result -> {
                     List<List<KeyValue>> found = new ArrayList<>();
@@ -36,20 +30,8 @@ record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries, List<K
                         found.add(((OperationResult.Range) each).keyValues());
                     Set<String> holders = new HashSet<>();
                     for (KeyValue each : found.get(0)) holders.add(InstanceSummary.parseNode(each.key()));
-                    return new AnnouncedNodes(holders, dropDowngraded(found.get(1), found.get(3)), found.get(2));
+                    return new AnnouncedNodes(holders, found.get(1));
                 });
-    }
-
-    /** A node that returns with an earlier version never deletes its summaries. */
-    private static List<KeyValue> dropDowngraded(List<KeyValue> summaries, List<KeyValue> members) {
-        Set<String> older = new HashSet<>();
-        for (KeyValue each : members)
-            if (Member.readFormat(each) < ClusterFeature.LOCAL_INSTANCES.level())
-                older.add(Member.idOfKey(each.key()).value());
-        if (older.isEmpty()) return summaries;
-        return summaries.stream()
-                .filter(each -> !older.contains(InstanceSummary.parseNode(each.key())))
-                .toList();
     }
 
     /**
@@ -82,14 +64,6 @@ record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries, List<K
 
     boolean holdsLease(String node) {
         return leaseHolders.contains(node);
-    }
-
-    /** Returns the instances of the nodes that store every record and do not respond to queries. */
-    List<InstanceRecord> decodeRecordsOfOlderNodes() {
-        return records.stream()
-                .map(each -> InstanceRecord.decode(each.value()))
-                .filter(each -> !holdsLease(each.node()))
-                .toList();
     }
 
     /**

@@ -8,7 +8,6 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.rules.FleetRules;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.LeaseTracker;
@@ -84,7 +83,7 @@ public final class InstanceAnnouncer {
         if (leaseId == 0 || sinceRenewal >= LEASE_MILLIS) return grantLease().thenCompose(done -> write());
         if (sinceRenewal < RENEW_MILLIS) return write();
         renewedMillis = monotonicMillis.getAsLong();
-        return leases.keepAlive(leaseId).thenCompose(ttl -> checkVersions()).thenCompose(done -> write());
+        return leases.keepAlive(leaseId).thenCompose(ttl -> write());
     }
 
     private CompletableFuture<Void> inherit() {
@@ -108,19 +107,10 @@ public final class InstanceAnnouncer {
                 .thenCompose(
                         granted -> run(List.of(Operation.Put.of(InstanceSummary.nodeKey(instances.node()), Bytes.EMPTY)
                                 .withLease(id))))
-                .thenCompose(announced -> {
+                .thenAccept(announced -> {
                     leaseId = id;
                     instances.replay();
-                    return checkVersions();
                 });
-    }
-
-    /** A node of an earlier version cannot query this node, and reads the instances from the store. */
-    private CompletableFuture<Void> checkVersions() {
-        return keyspace.requireFeature(ClusterFeature.LOCAL_INSTANCES).handle((supported, refusal) -> {
-            if (queue.setStoresAll(refusal != null)) instances.replay();
-            return null;
-        });
     }
 
     private CompletableFuture<Void> write() {

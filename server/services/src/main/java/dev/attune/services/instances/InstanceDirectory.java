@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs an {@link InstanceQuery} on every node that serves instances. A node evaluates the query in slices, which limits the size of a message and
- * the time on a worker thread. The instances of nodes of an earlier version come from the store. Thread-safe; never blocks.
+ * the time on a worker thread. Thread-safe; never blocks.
  */
 public final class InstanceDirectory {
     static final int SLICE_INSTANCES = 10_000;
@@ -167,18 +167,16 @@ public final class InstanceDirectory {
                                                     }));
                             calls.put(local.node(), queryNode(local.node(), selection, query, memory));
                             return CompletableFuture.allOf(calls.values().toArray(CompletableFuture[]::new))
-                                    .thenCombine(
-                                            evaluate(selection, query, announced.decodeRecordsOfOlderNodes(), memory),
-                                            (done, stored) -> {
-                                                List<Part<R>> parts = new ArrayList<>(List.of(new Part<>("", stored)));
-                                                Map<String, InstanceSummary> responses = new HashMap<>();
-                                                calls.forEach((node, call) -> call.join()
-                                                        .ifPresent(result -> {
-                                                            parts.addAll(result.parts);
-                                                            responses.put(node, result.summary);
-                                                        }));
-                                                return announced.toView(parts, responses, others);
-                                            });
+                                    .thenApply(done -> {
+                                        List<Part<R>> parts = new ArrayList<>();
+                                        Map<String, InstanceSummary> responses = new HashMap<>();
+                                        calls.forEach(
+                                                (node, call) -> call.join().ifPresent(result -> {
+                                                    parts.addAll(result.parts);
+                                                    responses.put(node, result.summary);
+                                                }));
+                                        return announced.toView(parts, responses, others);
+                                    });
                         },
                         workers);
         return view;

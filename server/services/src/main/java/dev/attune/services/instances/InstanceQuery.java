@@ -12,11 +12,9 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A query that each node evaluates over its own instances, so that only the result crosses the network. Queries and results travel as JSON
@@ -85,9 +83,9 @@ public sealed interface InstanceQuery<R> {
     /**
      * Counts the instances that applied or rejected a release, or one of the merged copies that follow it.
      *
-     * @param olderCanaries the releases whose instances are left out; null from a node of an earlier version
+     * @param olderCanaries the releases whose instances are left out
      */
-    record Outcome(String file, long release, int copies, @Nullable List<Long> olderCanaries)
+    record Outcome(String file, long release, int copies, List<Long> olderCanaries)
             implements InstanceQuery<ReleaseTally> {
         @Override
         public Class<ReleaseTally> resultType() {
@@ -101,8 +99,7 @@ public sealed interface InstanceQuery<R> {
         }
 
         private boolean getsRelease(InstanceRecord instance) {
-            return olderCanaries == null
-                    || !olderCanaries.contains(instance.offered().getOrDefault(file, 0L));
+            return !olderCanaries.contains(instance.offered().getOrDefault(file, 0L));
         }
     }
 
@@ -139,8 +136,7 @@ public sealed interface InstanceQuery<R> {
     /**
      * Returns the id of each connection.
      *
-     * @param rollCall unless 0, probes the voting instances, and lists only those that have responded to this call. A node of an earlier
-     *     version ignores it, so that all its instances count as responsive
+     * @param rollCall unless 0, probes the voting instances, and lists only those that have responded to this call
      */
     record Ids(long rollCall) implements InstanceQuery<IdLists> {
         public Ids() {
@@ -174,12 +170,7 @@ public sealed interface InstanceQuery<R> {
      * @param listening those of the others that get each release at once
      */
     record IdLists(
-            Map<String, List<String>> voting, Map<String, List<String>> silent, Map<String, List<String>> listening) {
-        public IdLists {
-            // A node of an earlier version does not send it.
-            listening = Objects.requireNonNullElse(listening, Map.of());
-        }
-    }
+            Map<String, List<String>> voting, Map<String, List<String>> silent, Map<String, List<String>> listening) {}
 
     /** Returns what the leader needs to attribute metrics to instances. */
     record Senders() implements InstanceQuery<Sender[]> {
@@ -216,8 +207,6 @@ public sealed interface InstanceQuery<R> {
         }
 
         public Sender {
-            // A member of an earlier version does not send it.
-            peer = Objects.requireNonNullElse(peer, "");
             labels = Map.copyOf(labels);
             releases = Map.copyOf(releases);
         }

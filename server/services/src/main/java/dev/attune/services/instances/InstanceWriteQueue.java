@@ -53,9 +53,8 @@ final class InstanceWriteQueue implements Instances.Listener {
     // The keys of records that no transaction has included yet. Such a record needs no deletion.
     private final Set<Bytes> unwritten = new HashSet<>();
     private final Set<SeenRejection> rejections = new HashSet<>();
-    // By connection. A record stays counted after it is written, because every query reads the stored records.
+    // By connection. A record stays counted after it is written, because the store holds it.
     private final Map<Long, Reservation> rejectionMemory = new HashMap<>();
-    private boolean storesAll;
 
     private record SeenRejection(Summary application, String cluster, String file, long release) {}
 
@@ -102,8 +101,6 @@ final class InstanceWriteQueue implements Instances.Listener {
                 summaries.remove(application);
                 changed.remove(application);
             }
-        } else if (storesAll) {
-            store(connection, record);
         } else {
             Set<String> files = noteRejections(summary, record);
             if (!files.isEmpty())
@@ -192,16 +189,6 @@ final class InstanceWriteQueue implements Instances.Listener {
         summary.expected = Math.max(1, stored.instances());
         summary.expectsVoter = Boolean.TRUE.equals(stored.voting());
         summary.expectedUntilMillis = monotonicMillis.getAsLong() + RECONNECT_MILLIS;
-    }
-
-    /** Sets whether every record is stored, for nodes of an earlier version. Returns whether the setting changed. */
-    synchronized boolean setStoresAll(boolean all) {
-        if (storesAll == all) return false;
-        storesAll = all;
-        storedKeys.values().forEach(this::deleteRecord);
-        storedKeys.clear();
-        forgetWrites();
-        return true;
     }
 
     /** Assumes that no earlier write succeeded. The caller then replays the instances. */

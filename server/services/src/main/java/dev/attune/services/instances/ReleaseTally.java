@@ -5,7 +5,6 @@ import dev.attune.model.config.KeyReport;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -31,8 +30,7 @@ public record ReleaseTally(
     public ReleaseTally {
         reasons = reasons.stream().distinct().sorted().limit(REASONS_MAX).toList();
         keys = KeyOutcome.sum(keys);
-        // A node of an earlier version sends none.
-        earlierKeys = KeyOutcome.sum(Objects.requireNonNullElse(earlierKeys, List.of()));
+        earlierKeys = KeyOutcome.sum(earlierKeys);
     }
 
     static ReleaseTally count(List<InstanceRecord> instances, String file, long release, int copies) {

@@ -1,10 +1,5 @@
 package dev.attune.services.policies;
 
-import dev.attune.api.warnings.WarningCode;
-import dev.attune.config.format.KeyPatterns;
-import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
-import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.rollout.plan.Stage;
@@ -12,7 +7,6 @@ import dev.attune.rollout.plan.Strategy;
 import dev.attune.tuning.policy.RolloutPolicy;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * The rollout that a rollout policy prescribes for a change of its keys.
@@ -36,20 +30,13 @@ public record PolicyRollout(
     private static final long STAGE_MILLIS = 180_000;
     private static final int BASIS_POINTS = 10_000;
 
-    /** Returns the test for the keys that patterns of a rollout policy cover at a level. */
-    public static Predicate<String> matcher(List<String> patterns, CompatibilityLevel level) {
-        KeyPatterns keys = new KeyPatterns(patterns);
-        return level.enables(Behavior.PATTERNS_COVER_MORE) ? keys::covers : keys::matchesExactly;
-    }
-
-    /** Fails with {@code FAILED_PRECONDITION} if the guards are gone, or warns if the level permits that. */
-    public void requireGuards(CompatibilityLevel level) {
-        if (lostGuards.isEmpty()) return;
-        String problem = "Rollout policy " + policy + " has no guards, because the tuning policy " + lostGuards
-                + " does not exist. Restore it, or change guardsFrom.";
-        if (level.enables(Behavior.GUARD_TARGETS_CHECKED))
-            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, problem);
-        RequestWarnings.add(WarningCode.UNPROTECTED, problem);
+    /** Fails with {@code FAILED_PRECONDITION} if the guards are gone. */
+    public void requireGuards() {
+        if (!lostGuards.isEmpty())
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "Rollout policy " + policy + " has no guards, because the tuning policy " + lostGuards
+                            + " does not exist. Restore it, or change guardsFrom.");
     }
 
     /** Returns the strategy with the policy's stages. A bake time adds a last stage with all instances. */

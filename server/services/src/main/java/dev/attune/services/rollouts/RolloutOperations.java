@@ -123,7 +123,7 @@ public final class RolloutOperations {
             String who,
             @Nullable AuthorPermissions permissions) {
         RolloutWebhook.checkUrl(request.webhook());
-        Futures.await(RolloutWebhook.requirePermitted(reads, environment, request.webhook()));
+        Futures.await(RolloutWebhook.requirePermitted(reads, request.webhook()));
         Set<Guarded> checked = new HashSet<>();
         Started started = transactions.run(view -> {
             RolloutRequest.Load load = source.load();
@@ -234,7 +234,7 @@ public final class RolloutOperations {
     }
 
     private RolloutRequest applyPolicy(String environment, RolloutRequest request, Optional<PolicyRollout> found) {
-        found.ifPresent(policy -> policy.requireGuards(reads.compatibilityLevel()));
+        found.ifPresent(PolicyRollout::requireGuards);
         if (found.isPresent()) return request.by(found.get());
         if (request.choice() == RolloutRequest.Choice.POLICY_OR_GIVEN) {
             if (readDelivery(environment).protect())

@@ -22,16 +22,6 @@ public interface Voters {
     /** Registers an instance's subscription, on which its directives are then sent. */
     Seat joined(InstanceSpec spec, SubscriptionService.Subscription subscription);
 
-    /** Like {@link #joined}, for a client that understands the directives for restarts. */
-    default Seat joinedWithRestarts(InstanceSpec spec, SubscriptionService.Subscription subscription) {
-        return joined(spec, subscription);
-    }
-
-    /** Returns the same voters for a client that understands the directive {@code DRY_RUN}. */
-    default Voters withDryRuns() {
-        return this;
-    }
-
     /** Returns the same voters for a client with these traits. */
     default Voters with(ClientTraits traits) {
         return this;

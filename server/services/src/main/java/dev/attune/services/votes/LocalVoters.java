@@ -132,26 +132,15 @@ public final class LocalVoters {
         return List.of(voter.scope, new InstanceScope(voter.scope.environment(), ""));
     }
 
-    private record Registration(LocalVoters local, Voters rollouts, boolean knowsDryRuns) implements Voters {
+    private record Registration(LocalVoters local, Voters rollouts, boolean isSdk) implements Voters {
         @Override
         public Seat joined(InstanceSpec spec, SubscriptionService.Subscription subscription) {
-            return seat(new Voter(spec, subscription, false, false), rollouts.joined(spec, subscription));
-        }
-
-        @Override
-        public Seat joinedWithRestarts(InstanceSpec spec, SubscriptionService.Subscription subscription) {
-            return seat(
-                    new Voter(spec, subscription, true, knowsDryRuns), rollouts.joinedWithRestarts(spec, subscription));
-        }
-
-        @Override
-        public Voters withDryRuns() {
-            return new Registration(local, rollouts, true);
+            return seat(new Voter(spec, subscription, isSdk), rollouts.joined(spec, subscription));
         }
 
         @Override
         public Voters with(ClientTraits traits) {
-            return new Registration(local, rollouts.with(traits), knowsDryRuns);
+            return new Registration(local, rollouts.with(traits), traits.isSdk());
         }
 
         private Seat seat(Voter voter, Seat inRollouts) {

@@ -55,11 +55,11 @@ final class VoteRound {
         Runnable abstain =
                 () -> record(each -> each.answered(voter, Answer.abstain(vote, "its client has no dry runs")));
         voter.subscription.direct(new OwedDirective(
-                createDirective(vote.kind(), NodeVotes.VOTE_STEP, vote.revision(), voter.knowsRestarts),
+                createDirective(vote.kind(), NodeVotes.VOTE_STEP, vote.revision(), voter.isSdk),
                 proposal,
                 () -> record(each -> each.drop(voter)),
                 revision -> requestReport(voter, revision),
-                vote.kind() == Directive.Kind.DRY_RUN && !voter.knowsDryRuns ? abstain : null));
+                vote.kind() == Directive.Kind.DRY_RUN && !voter.isSdk ? abstain : null));
     }
 
     /** Requests the reports that the subscriptions have not requested yet, when they saw the commit. */
@@ -74,7 +74,7 @@ final class VoteRound {
     private synchronized Directive requestReport(Voter voter, long revision) {
         votes.published();
         return createDirective(
-                Directive.Kind.COMMIT, NodeVotes.LAST_STEP, revision, voter.knowsRestarts && votes.awaits(voter));
+                Directive.Kind.COMMIT, NodeVotes.LAST_STEP, revision, voter.isSdk && votes.awaits(voter));
     }
 
     /** Passes an event to the votes. */

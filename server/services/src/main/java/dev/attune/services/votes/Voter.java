@@ -11,18 +11,12 @@ final class Voter {
     volatile boolean departed;
     final InstanceRef instance;
     final SubscriptionService.Subscription subscription;
-    final boolean knowsRestarts;
-    final boolean knowsDryRuns;
+    final boolean isSdk;
 
-    Voter(
-            InstanceSpec spec,
-            SubscriptionService.Subscription subscription,
-            boolean knowsRestarts,
-            boolean knowsDryRuns) {
+    Voter(InstanceSpec spec, SubscriptionService.Subscription subscription, boolean isSdk) {
         this.scope = new InstanceScope(spec.environment(), spec.application());
         this.instance = new InstanceRef(spec.application(), spec.id());
         this.subscription = subscription;
-        this.knowsRestarts = knowsRestarts;
-        this.knowsDryRuns = knowsDryRuns;
+        this.isSdk = isSdk;
     }
 }

@@ -47,7 +47,6 @@ final class AuditIndexTest {
     void labelsAndTimes_findWhatAFullScanFinds_inBothStoredForms_withWrongClocksAndRetention(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 24; round++) {
-            keyspace.setCompatibilityLevel(round < 6 ? 4 : 5);
             if (round == 12) trail.put(ADA, new AuditSettings(false, 700, false));
             for (int i = 0; i < 8; i++)
                 write(
@@ -56,6 +55,7 @@ final class AuditIndexTest {
                         random.ints(1L + random.nextInt(i == 0 ? 100 : 3), 0, 60)
                                 .mapToObj(each -> "t" + each)
                                 .toList());
+            if (round < 6) CopiedLinks.appendPending(store);
             if (random.nextBoolean()) trail.seal();
             if (random.nextBoolean()) trail.trim();
             if (random.nextBoolean()) index.runRound(store);

@@ -37,12 +37,12 @@ final class AuditTrailTest {
     private final Audit audit = new Audit(Clock.systemUTC());
     private final AuditTrail trail = new AuditTrail(reads, audit);
 
-    /** Chains 150 records. The level is raised to 5 after this many. */
+    /** Chains 150 records. The first ones are copied to links, as in the data of earlier versions. */
     private void record(int copied) {
         for (int i = 0; i < 150; i++) {
-            if (i == copied || i == 7) trail.seal();
-            keyspace.setCompatibilityLevel(i < copied ? 4 : 5);
+            if (i == 7) trail.seal();
             write(audit.record("ada", "test", "t" + i, ""));
+            if (i < copied) CopiedLinks.appendPending(reads);
         }
         trail.seal();
     }
@@ -138,22 +138,8 @@ final class AuditTrailTest {
     }
 
     @Test
-    void belowLevel5_theChainHasTheFormThatEarlierVersionsRead() {
-        record(150);
-
-        assertThat(count(AuditLink.range(1, 151))).isEqualTo(150);
-        assertThat(count(AuditRecord.range()) + count(ChainPage.range(1, 151))).isZero();
-        assertThat(reads.one(AuditLink.Head.key(), ReadLevel.LINEARIZABLE)
-                        .orElseThrow()
-                        .value()
-                        .toUtf8())
-                .doesNotContain("paged");
-    }
-
-    @Test
-    void afterLevel5_noRecordIsCopied_andRetentionRemovesRecordsAndPages() {
+    void noRecordIsCopied_andRetentionRemovesRecordsAndPages() {
         record(0);
-        keyspace.setCompatibilityLevel(4);
         trail.put(ADA, new AuditSettings(false, 5, false));
         trail.seal();
         trail.trim();

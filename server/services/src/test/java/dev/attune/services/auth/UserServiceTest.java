@@ -9,7 +9,10 @@ import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
 import dev.attune.access.Verb;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.kv.Operation;
+import dev.attune.model.wire.Encoder;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreKeyspace;
@@ -134,20 +137,21 @@ final class UserServiceTest {
     }
 
     @Test
-    void tokensThatEarlierVersionsKnow_keepTheirFormat() {
-        TokenRecord token = tokens.create(ADMIN, "ci", Role.READER, Optional.empty(), Scope.NONE)
-                .record();
-        TokenRecord login = logins.logIn(new LoginService.Person("a@b", Role.READER, Set.of(), LoginSource.OIDC))
-                .record();
+    void tokensInAnEarlierFormat_areRead() {
+        Encoder login =
+                new Encoder().byteValue(3).text("a@b").text("reader").varint(1).varint(2);
+        Encoder monitor =
+                new Encoder().byteValue(3).text("prom").text("scoped").varint(1).varint(0);
+        Bytes key = TokenRecord.keyOfHash("ab");
 
-        for (TokenRecord each : List.of(token, login)) {
-            assertThat(each.value().unsafeArray()[0]).isEqualTo((byte) 3);
-            assertThat(TokenRecord.of(each.key(), each.value())).isEqualTo(each);
-        }
+        assertThat(TokenRecord.of(key, login.bytes(Scope.NONE.encode()).toBytes()))
+                .isEqualTo(new TokenRecord("ab", "a@b", Role.READER, 1, 2, Scope.NONE, LoginSource.OIDC));
+        assertThat(TokenRecord.of(key, monitor.bytes(Scope.NONE.encode()).toBytes()))
+                .isEqualTo(new TokenRecord("ab", "prom", Role.MONITOR, 1, 0, Scope.NONE, LoginSource.NONE));
     }
 
     @Test
-    void guessablePassword_isRefusedFromLevel3() {
+    void guessablePassword_isRefused() {
         for (String weak : List.of(
                 "password123",
                 "123456789012345",
@@ -163,10 +167,13 @@ final class UserServiceTest {
                     .hasMessageStartingWith("password:");
         for (String good : List.of("the river is wide", "otter lamp quiet 7", "Xk3$9vLq2#mZp8w", "我家门前有两棵树一棵是枣树另一棵也是"))
             assertThat(PasswordRules.findWeakness("ann", good)).as(good).isEmpty();
+    }
 
-        store.setCompatibilityLevel(2);
-        users.create(ADMIN, "ann", Role.READER, Scope.NONE, Optional.of("password123"));
-        store.setCompatibilityLevel(3);
+    @Test
+    void storedWeakPassword_stillLogsIn() {
+        var user = new UserRecord("ann", Role.READER, Scope.NONE, new PasswordHasher(10).hash("password123"), 1, 0);
+        new KeyspaceClient(store).run(new Operation.Txn(List.of(), List.of(user.toPut()), List.of()));
+
         assertThat(users.logIn("ann", "password123")).isPresent();
     }
 
@@ -210,21 +217,15 @@ final class UserServiceTest {
     }
 
     @Test
-    void folderGrant_coversAnOverlayOnlyFromLevel2() {
+    void folderGrant_alsoCoversAnOverlay() {
         Scope scope = new Scope(List.of(new Grant("live", "orders", "east/*", Set.of(Verb.RELEASE))), List.of());
         String token = tokens.create(ADMIN, "east", Role.SCOPED, Optional.empty(), scope)
                 .token();
         Coordinate overlay = new Coordinate("live", "orders", "east", "app.yaml");
 
-        store.setCompatibilityLevel(1);
-        FilePermissions before = authenticate(token).rights();
-        assertThat(before.allows(Verb.RELEASE, new Coordinate("live", "orders", "default", "east/app.yaml")))
+        FilePermissions rights = authenticate(token).rights();
+        assertThat(rights.allows(Verb.RELEASE, new Coordinate("live", "orders", "default", "east/app.yaml")))
                 .isTrue();
-        assertThat(before.allows(Verb.READ, overlay)).isFalse();
-        assertThat(before.onlyReading().allowsInSomeOverlay(Verb.READ, "live", "orders", "app.yaml"))
-                .isFalse();
-
-        store.setCompatibilityLevel(2);
-        assertThat(authenticate(token).rights().allows(Verb.RELEASE, overlay)).isTrue();
+        assertThat(rights.allows(Verb.RELEASE, overlay)).isTrue();
     }
 }

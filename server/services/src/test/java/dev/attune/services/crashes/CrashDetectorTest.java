@@ -21,7 +21,6 @@ import dev.attune.model.config.Audience;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.Operation;
-import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.agent.ClientTraits;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.Callers;
@@ -122,9 +121,7 @@ final class CrashDetectorTest {
         return IntStream.range(0, count)
                 .mapToObj(i -> {
                     InstanceSpec spec = InstanceSpec.of(prefix + i, "prod", "orders");
-                    Voters voters = nodes.get(i % 2)
-                            .inFrontOf(Voters.NONE)
-                            .with(new ClientTraits(RestartScope.ALL, newProcess));
+                    Voters voters = nodes.get(i % 2).inFrontOf(Voters.NONE).with(new ClientTraits(true, newProcess));
                     return new Connection(
                             directory.local().joined(ADMIN, spec, Set.of(), true), voters.joined(spec, null));
                 })

@@ -11,7 +11,6 @@ import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.KeyReport;
 import dev.attune.model.config.KeyStatus;
-import dev.attune.model.rollout.RestartScope;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.rollout.agent.ClientTraits;
 import dev.attune.rollout.record.InstanceRef;
@@ -163,7 +162,7 @@ final class TwoNodes implements AutoCloseable {
             entry = directory.local().joined(ADMIN, spec, Set.of(), true);
             seat = nodes.get(node)
                     .inFrontOf(Voters.NONE)
-                    .with(new ClientTraits(RestartScope.ALL, true))
+                    .with(new ClientTraits(true, true))
                     .joined(spec, null);
         }
 

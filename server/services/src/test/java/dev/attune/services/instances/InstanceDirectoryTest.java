@@ -11,7 +11,6 @@ import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.InstanceSummary;
-import dev.attune.config.record.Records;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.Bytes;
@@ -22,12 +21,9 @@ import dev.attune.model.config.KeyStatus;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import dev.attune.model.kv.SystemKeys;
 import dev.attune.model.session.ClientFrame;
-import dev.attune.model.wire.Encoder;
 import dev.attune.rollout.write.VoterRoster;
 import dev.attune.services.auth.Callers;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.OneLease;
@@ -74,7 +70,6 @@ final class InstanceDirectoryTest {
     private final Node replica = new Node("r1");
     private final InstanceService service = new InstanceService(
             first.directory, FileServices.create(store, Clock.systemUTC()).reader());
-    private volatile boolean olderMember;
     private VoterPresence presence = VoterPresence.NONE;
 
     @AfterEach
@@ -226,18 +221,6 @@ final class InstanceDirectoryTest {
     }
 
     @Test
-    void downgradedNode_isNotMissed() {
-        second.connect("b", 2);
-        advance(1);
-        expireLease("n2");
-        Bytes olderRecord =
-                new Encoder().byteValue(1).text("n2:7421").text("n2:7420").toBytes();
-        store.write(new Command.Mutate(null, Operation.Put.of(SystemKeys.of("member/n2"), olderRecord)))
-                .join();
-        assertThat(list().unreachable()).isEmpty();
-    }
-
-    @Test
     void lastVoterThatLosesItsConnection_staysAnnouncedWhileItIsExpected() {
         presence = VoterPresence.CONNECTED;
         InstanceRegistry.Entry voter = second.connect("b", 1).get(0);
@@ -310,15 +293,11 @@ final class InstanceDirectoryTest {
     }
 
     @Test
-    void records_areStoredOnlyForAnOlderMember_orToAnnounceARejection() {
-        olderMember = true;
+    void records_areStoredOnlyToAnnounceARejection() {
         List<InstanceRegistry.Entry> fleet = second.connect("b", 150);
         advance(1);
-        assertThat(read(InstanceRecord.range(ORDERS))).hasSize(150);
         assertThat(list().value()).hasSize(150);
 
-        olderMember = false;
-        advance(4_000);
         assertThat(read(InstanceRecord.range(ORDERS))).isEmpty();
 
         fleet.forEach(each -> report(each, 2, false));
@@ -401,8 +380,8 @@ final class InstanceDirectoryTest {
                 .join()
                 .value();
 
-        assertThat(parts.get(1).result()[0].releases())
-                .isSameAs(parts.get(1).result()[1].releases());
+        assertThat(parts.get(0).result()[0].releases())
+                .isSameAs(parts.get(0).result()[1].releases());
         assertThat(peak).hasPositiveValue();
         assertThat(share.used()).isZero();
     }
@@ -446,12 +425,6 @@ final class InstanceDirectoryTest {
         assertThat(querySecond(new InstanceQuery.Ids(70)).voting()).containsEntry("orders", List.of("i0"));
         assertThat(querySecond(new InstanceQuery.Ids(30)).voting()).containsEntry("orders", List.of("i1"));
         assertThat(querySecond(new InstanceQuery.Ids(70)).voting()).containsEntry("orders", List.of("i0"));
-    }
-
-    @Test
-    void queryOfAnEarlierVersion_isNoRollCall() {
-        assertThat(Records.read(Bytes.utf8("{\"kind\":\"ids\"}"), InstanceQuery.class))
-                .isEqualTo(new InstanceQuery.Ids());
     }
 
     private static void rejectManyFiles(InstanceRegistry.Entry instance, long release) {
@@ -541,13 +514,6 @@ final class InstanceDirectoryTest {
         public CompletableFuture<CommandResult> read(Operation operation, ReadLevel level) {
             if (level.linearizable()) leaderReads.incrementAndGet();
             return store.read(operation, level);
-        }
-
-        @Override
-        public CompletableFuture<Void> requireFeature(ClusterFeature feature) {
-            return olderMember
-                    ? CompletableFuture.failedFuture(feature.refuse(List.of("n0")))
-                    : store.requireFeature(feature);
         }
 
         @Override

@@ -308,6 +308,15 @@ final class NotificationDeliveryTest {
         assertThat(other.bodies().get(1)).contains("\"rollout\":7", "\"outcome\":\"ROLLED_BACK\"");
     }
 
+    @Test
+    void webhookOfAStoredRollout_isNotCalledWhileTheListIsEmpty() {
+        write(Operation.Delete.of(NotificationKeys.DESTINATIONS));
+        endRollout(1, 1);
+
+        runUntil(1, () -> log().toString().contains("attune notify allow " + other.origin()));
+        assertThat(other.bodies()).isEmpty();
+    }
+
     private void endRollout(int number, int files) {
         String name = "n".repeat(120);
         List<FileMove> moves = IntStream.range(0, files)

@@ -1,7 +1,6 @@
 package dev.attune.services.rollouts;
 
 import dev.attune.config.instance.InstanceRecord;
-import dev.attune.config.instance.InstanceScope;
 import dev.attune.http.RouteTable;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
@@ -44,11 +43,13 @@ import java.util.function.BiFunction;
 /** Moves rollouts on by hand: the real coordinator and the real transactions, with instances that answer at once. */
 public final class SteppedRollouts {
     private final KeyspaceClient reads;
+    private final InstanceDirectory instances;
     private final Clock clock;
     private TransitionWriter writer;
     private BiFunction<Rollout, Transition, Transition> placement = (rollout, transition) -> transition;
 
-    public SteppedRollouts(KeyspaceClient reads, Audit audit, Clock clock) {
+    public SteppedRollouts(KeyspaceClient reads, InstanceDirectory instances, Audit audit, Clock clock) {
+        this.instances = instances;
         this.reads = reads;
         this.clock = clock;
         this.writer = new TransitionWriter(reads, audit, clock, new RolloutMetrics(), record -> Set.of());
@@ -66,7 +67,7 @@ public final class SteppedRollouts {
     }
 
     /** Keeps the instances whose canary rule overrides a rollout out of its stages, as the controller does. */
-    public SteppedRollouts choosingCanariesFrom(InstanceDirectory instances) {
+    public SteppedRollouts deferringOverridden() {
         placement = new Enrolment(reads, instances, MeasuredInstances.UNKNOWN)::deferOverridden;
         return this;
     }
@@ -175,10 +176,11 @@ public final class SteppedRollouts {
         SortedSet<InstanceRef> concerned = new TreeSet<>();
         for (var move : record.plan().files()) {
             String application = move.file().application();
-            for (KeyValue each : range(
-                    Operation.Range.of(InstanceRecord.range(new InstanceScope(record.environment(), application)))))
-                concerned.add(new InstanceRef(
-                        application, InstanceRecord.decode(each.value()).spec().id()));
+            for (InstanceRecord each : instances
+                    .list(record.environment(), application, ReadLevel.LINEARIZABLE)
+                    .join()
+                    .value())
+                concerned.add(new InstanceRef(application, each.spec().id()));
         }
         VerdictRecord verdict = reads.one(
                         RolloutKeys.verdict(record.environment(), record.number()), ReadLevel.LINEARIZABLE)

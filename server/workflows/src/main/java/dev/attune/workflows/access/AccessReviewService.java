@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** Lists who can read or change a file. Thread-safe; blocks. */
@@ -60,7 +59,7 @@ public final class AccessReviewService {
     }
 
     private List<String> listLimits(
-            StoreView view, Coordinate file, Optional<LocalDate> recordedSince, Set<AccessReview.Holder> holders) {
+            StoreView view, Coordinate file, LocalDate recordedSince, Set<AccessReview.Holder> holders) {
         List<String> limits = new ArrayList<>();
         if (!externalRoles.isEmpty())
             limits.add(
@@ -74,10 +73,8 @@ public final class AccessReviewService {
         String importers = isPublic ? file.environment() : file.environment() + "/" + file.application();
         limits.add("Whoever can edit a file in " + importers
                 + " can import this one. Earlier releases and copies of its values were not searched.");
-        limits.add(recordedSince
-                .map(day -> "The use of tokens is recorded since " + day + ". A node's last "
-                        + TokenActivityLog.FLUSH_INTERVAL.toMinutes() + " minutes may be missing.")
-                .orElse("Nodes of an earlier version do not record the use of tokens."));
+        limits.add("The use of tokens is recorded since " + recordedSince + ". A node's last "
+                + TokenActivityLog.FLUSH_INTERVAL.toMinutes() + " minutes may be missing.");
         return limits;
     }
 }

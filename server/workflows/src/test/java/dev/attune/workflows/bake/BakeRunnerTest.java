@@ -20,7 +20,6 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.bake.BakeRecord;
-import dev.attune.services.bake.HarmReport;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.notify.event.Notification;
 import dev.attune.services.publish.WriteOptions;
@@ -343,7 +342,7 @@ final class BakeRunnerTest {
     }
 
     @Test
-    void writeThatLeavesMostInstancesUnready_isUndone_andStoredAsEarlierVersionsRead() {
+    void writeThatLeavesMostInstancesUnready_isUndone() {
         leader.set(ADA, "ready", "true");
         leader.setBake(UNDO);
         leader.pass(600);
@@ -354,12 +353,6 @@ final class BakeRunnerTest {
                 .singleElement()
                 .asString()
                 .contains("3 of 3 instances are not ready", "undone by");
-        assertThat(leader.store
-                        .range(HarmReport.ALL, ReadLevel.LINEARIZABLE)
-                        .get(0)
-                        .value()
-                        .toUtf8())
-                .contains("\"kind\":\"DIES\"", "\"symptom\":\"UNREADY\"");
         leader.pass(90);
         assertThat(listEventStates()).containsExactly("undone", "recovered");
     }

@@ -18,7 +18,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Release;
-import dev.attune.model.kv.Operation;
+import dev.attune.model.session.ClientFrame;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.audit.AuditIndex;
 import dev.attune.services.changes.ChangeRoutes;
@@ -29,6 +29,7 @@ import dev.attune.services.delivery.SteppedProtection;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileRoutes;
 import dev.attune.services.instances.InstanceDirectory;
+import dev.attune.services.instances.ReportingInstances;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -61,10 +62,8 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
@@ -86,7 +85,7 @@ final class InMemoryNode {
     private final Audit audit = new Audit(clock);
     private final AuditIndex auditIndex = WriteLabels.createIndex();
     private final InstanceDirectory directory = InstanceDirectory.ofSingleNode(keyspace, clock);
-    final SteppedRollouts rollouts = new SteppedRollouts(store, audit, clock).choosingCanariesFrom(directory);
+    final SteppedRollouts rollouts = new SteppedRollouts(store, directory, audit, clock).deferringOverridden();
     final SteppedProtection protection = new SteppedProtection(keyspace, directory, audit);
     final SteppedPolicy policy;
 
@@ -95,7 +94,7 @@ final class InMemoryNode {
     final ChangeService changes;
     private final Secrets secrets;
     private final InstanceDelivery delivery;
-    private final Map<Instance, Long> reported = new EnumMap<>(Instance.class);
+    private final ReportingInstances instances = new ReportingInstances(directory);
     private final DirectCaller requests;
     private boolean settles = true;
 
@@ -207,19 +206,7 @@ final class InMemoryNode {
     private void report(Instance instance) {
         InstanceSpec spec = describe(instance);
         long release = readPointer(instance.app).releaseFor(spec);
-        if (Objects.equals(reported.put(instance, release), release)) return;
-        InstanceRecord status = new InstanceRecord(
-                InstanceRecord.Spec.of(spec),
-                "n1",
-                millis.get(),
-                List.of(),
-                Map.of(instance.app.file, new InstanceRecord.State(release, true, "")),
-                List.of(),
-                true,
-                Map.of(instance.app.file, release),
-                false);
-        store.run(new Operation.Txn(
-                List.of(), List.of(Operation.Put.of(InstanceRecord.key(spec, "c"), status.encode())), List.of()));
+        instances.report(spec, new ClientFrame.FileState(instance.app.file, release, true, ""));
     }
 
     /** Returns the record by which subscriptions choose the release of an instance. */

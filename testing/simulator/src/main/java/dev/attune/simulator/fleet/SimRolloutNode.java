@@ -8,7 +8,6 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
-import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.agent.Agent;
 import dev.attune.rollout.agent.ClientTraits;
 import dev.attune.rollout.agent.InstanceWrite;
@@ -240,9 +239,7 @@ final class SimRolloutNode {
                 session.id(),
                 "prod",
                 instance.ref(),
-                fleet.options().restarts()
-                        ? new ClientTraits(RestartScope.PENDING, instance.isNewProcess())
-                        : ClientTraits.PLAIN);
+                fleet.options().restarts() ? new ClientTraits(true, instance.isNewProcess()) : ClientTraits.PLAIN);
         boolean targeted =
                 rollouts.all().values().stream().anyMatch(each -> each.targets().containsKey(instance.ref()));
         if (!targeted && !rollouts.isEmpty()) fleet.reach().mark(RolloutMarker.LATE_JOINER);

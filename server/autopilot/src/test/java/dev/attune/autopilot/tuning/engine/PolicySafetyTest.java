@@ -3,7 +3,6 @@ package dev.attune.autopilot.tuning.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.autopilot.tuning.service.PolicyQueryService;
-import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.TuningBudgets;
 import dev.attune.http.metrics.MetricsText;
@@ -14,9 +13,9 @@ import dev.attune.model.config.KeyStatus;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
+import dev.attune.model.session.ClientFrame;
 import dev.attune.services.keyspace.ReadLevel;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,21 +50,7 @@ class PolicySafetyTest {
         InstanceSpec spec = InstanceSpec.of("i0", "prod", "orders");
         KeyReport keys =
                 new KeyReport(List.of(new KeyStatus("queue.size", KeyStatus.Effect.RESTART_REQUIRED)), List.of(), 0);
-        Map<String, InstanceRecord.State> states =
-                Map.of("application.yaml", new InstanceRecord.State(2, true, "", keys, null));
-        put(
-                InstanceRecord.key(spec, "c"),
-                new InstanceRecord(
-                                InstanceRecord.Spec.of(spec),
-                                "n1",
-                                0,
-                                List.of(),
-                                states,
-                                List.of(),
-                                true,
-                                Map.of(),
-                                false)
-                        .encode());
+        bed.reporting.report(spec, new ClientFrame.FileState("application.yaml", 2, true, "", keys));
         bed.steps(host, 3);
 
         assertThat(bed.value()).isEqualTo("256");

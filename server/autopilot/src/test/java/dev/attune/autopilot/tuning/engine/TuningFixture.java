@@ -24,11 +24,12 @@ import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
-import dev.attune.model.kv.Operation;
+import dev.attune.model.session.ClientFrame;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.Callers;
 import dev.attune.services.files.FileView;
 import dev.attune.services.instances.InstanceDirectory;
+import dev.attune.services.instances.ReportingInstances;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreKeyspace;
@@ -104,6 +105,7 @@ final class TuningFixture implements AutoCloseable {
     };
     final KeyspaceClient reads = new KeyspaceClient(keyspace);
     private final InstanceDirectory directory = InstanceDirectory.ofSingleNode(keyspace, clock);
+    final ReportingInstances reporting = new ReportingInstances(directory);
     final FileServices files = FileServices.create(
             keyspace,
             clock,
@@ -126,7 +128,7 @@ final class TuningFixture implements AutoCloseable {
     TuningFixture() {
         Audit audit = new Audit(clock);
 
-        rollouts = new SteppedRollouts(reads, audit, clock);
+        rollouts = new SteppedRollouts(reads, directory, audit, clock);
         RolloutNode.Dependencies node =
                 new RolloutNode.Dependencies(keyspace, Runnable::run, timer, () -> true, clock, MemoryBudget.ofHeap());
         PolicyCache cachedPolicies = files.policyCache();
@@ -297,19 +299,9 @@ final class TuningFixture implements AutoCloseable {
 
     /** Instances that follow the file and say that they have, or refused, a release. */
     void instance(String id, long release, boolean applied) {
-        InstanceSpec spec = InstanceSpec.of(id, "prod", "orders");
-        InstanceRecord record = new InstanceRecord(
-                InstanceRecord.Spec.of(spec),
-                "n1",
-                millis.get(),
-                List.of(),
-                Map.of(FILE.file(), new InstanceRecord.State(release, applied, applied ? "" : "too small")),
-                List.of(),
-                true,
-                Map.of(FILE.file(), release),
-                false);
-        Operation put = Operation.Put.of(InstanceRecord.key(spec, "c"), record.encode());
-        reads.run(new Operation.Txn(List.of(), List.of(put), List.of()));
+        reporting.report(
+                InstanceSpec.of(id, "prod", "orders"),
+                new ClientFrame.FileState(FILE.file(), release, applied, applied ? "" : "too small"));
     }
 
     @Override

@@ -356,7 +356,7 @@ class TuningHostTest {
 
     @Test
     void instancesThatHaveNotTheLastChange_areWaitedFor() {
-        bed.instance("i0", 0, true);
+        bed.reporting.offer(InstanceSpec.of("i0", "prod", "orders"), TuningFixture.FILE.file(), 1);
         policy(TuningFixture.POLICY);
         bed.signals.level("heap", 0.9);
 

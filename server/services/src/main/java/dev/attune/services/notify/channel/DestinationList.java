@@ -65,16 +65,6 @@ public record DestinationList(List<String> origins) {
         return scheme + "://" + url.getHost().toLowerCase(Locale.ROOT) + (defaultPort ? "" : ":" + url.getPort());
     }
 
-    /**
-     * Returns the list that applies to the webhook of a rollout. Released versions have no list and call any host but the
-     * node's own machine, so that stays permitted while the list is empty.
-     */
-    public DestinationList forRolloutWebhook(URI url) {
-        return origins.isEmpty() && !url.getHost().matches(LOOPBACK_HOST)
-                ? new DestinationList(List.of(originOf(url)))
-                : this;
-    }
-
     /** Returns whether an origin is listed, itself or as a subdomain of a wildcard entry. */
     public boolean permits(String origin) {
         return origins.stream().anyMatch(entry -> {

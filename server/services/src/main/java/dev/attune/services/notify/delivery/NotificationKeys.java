@@ -10,7 +10,7 @@ import dev.attune.model.kv.SystemKeys;
 import java.util.List;
 
 /**
- * The system keys of notifications. Nodes of earlier versions store these keys and never read them.
+ * The system keys of notifications.
  *
  * <pre>
  * notify/destinations                              the permitted destinations

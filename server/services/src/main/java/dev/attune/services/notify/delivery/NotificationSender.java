@@ -84,10 +84,7 @@ public final class NotificationSender {
 
     CompletableFuture<AttemptResult> send(RolloutWebhook webhook, DestinationList permitted) {
         Receiver receiver = new Receiver(ChannelType.WEBHOOK, URI.create(webhook.url()), "");
-        return send(
-                receiver,
-                new OutgoingRequest(receiver.url(), Map.of(), Json.write(webhook.body())),
-                permitted.forRolloutWebhook(receiver.url()));
+        return send(receiver, new OutgoingRequest(receiver.url(), Map.of(), Json.write(webhook.body())), permitted);
     }
 
     private CompletableFuture<AttemptResult> send(

@@ -3,7 +3,6 @@ package dev.attune.services.notify.delivery;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.services.files.CatalogEntry;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.notify.channel.DestinationList;
@@ -31,17 +30,14 @@ public record RolloutWebhook(String url, Body body) {
                     ErrorCode.INVALID_ARGUMENT, "webhook: has credentials (expected: http(s)://host/path)");
     }
 
-    /** Fails with {@code FAILED_PRECONDITION} if the URL is not a listed destination, unless the list is empty and the environment is not strict. */
-    public static CompletableFuture<Void> requirePermitted(KeyspaceClient store, String environment, String url) {
+    /** Fails with {@code FAILED_PRECONDITION} if the URL is not a listed destination. */
+    public static CompletableFuture<Void> requirePermitted(KeyspaceClient store, String url) {
         if (url.isEmpty()) return CompletableFuture.completedFuture(null);
         String origin = DestinationList.originOf(Receiver.parseUrl("webhook", url));
         return store.async()
-                .keys(List.of(NotificationKeys.DESTINATIONS, CatalogEntry.key(environment, "")), ReadLevel.LINEARIZABLE)
+                .one(NotificationKeys.DESTINATIONS, ReadLevel.LINEARIZABLE)
                 .thenAccept(found -> {
-                    DestinationList listed = DestinationList.decode(found.get(0));
-                    boolean open = listed.origins().isEmpty()
-                            && !CatalogEntry.decode(found.get(1)).strict();
-                    if (!open && !listed.permits(origin))
+                    if (!DestinationList.decode(found.orElse(null)).permits(origin))
                         throw new AttuneException(
                                 ErrorCode.FAILED_PRECONDITION,
                                 "webhook: the destination is not permitted; an administrator can run: attune notify allow "

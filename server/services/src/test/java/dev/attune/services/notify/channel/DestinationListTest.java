@@ -60,19 +60,4 @@ final class DestinationListTest {
         assertThat(DestinationList.permitsAddress("[fe80::1]", InetAddress.getByName("fe80::1")))
                 .isFalse();
     }
-
-    @Test
-    void rolloutWebhook_needsNoEntryWhileTheListIsEmpty() {
-        DestinationList empty = DestinationList.parse(List.of());
-        DestinationList listed = DestinationList.parse(List.of("chat.example"));
-        URI remote = URI.create("https://ci.example/hook");
-        URI local = URI.create("http://127.0.0.1:8080/hook");
-
-        assertThat(empty.forRolloutWebhook(remote).permits("https://ci.example"))
-                .isTrue();
-        assertThat(empty.forRolloutWebhook(local).permits("http://127.0.0.1:8080"))
-                .isFalse();
-        assertThat(listed.forRolloutWebhook(remote).permits("https://ci.example"))
-                .isFalse();
-    }
 }

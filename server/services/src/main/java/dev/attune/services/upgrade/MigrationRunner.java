@@ -27,6 +27,7 @@ public final class MigrationRunner {
 
         this.store = store;
         this.audit = audit;
+        steps.add(new FolderGrantStep());
         steps.addAll(nodeSteps);
     }
 

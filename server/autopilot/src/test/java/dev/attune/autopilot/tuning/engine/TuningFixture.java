@@ -297,11 +297,13 @@ final class TuningFixture implements AutoCloseable {
         return all.get(all.size() - 1);
     }
 
-    /** Instances that follow the file and say that they have, or refused, a release. */
+    /** Instances that follow the file and say that they have, or refused, a release. With 0, the first release is not acknowledged. */
     void instance(String id, long release, boolean applied) {
-        reporting.report(
-                InstanceSpec.of(id, "prod", "orders"),
-                new ClientFrame.FileState(FILE.file(), release, applied, applied ? "" : "too small"));
+        InstanceSpec spec = InstanceSpec.of(id, "prod", "orders");
+        if (release == 0) reporting.offer(spec, FILE.file(), 1);
+        else
+            reporting.report(
+                    spec, new ClientFrame.FileState(FILE.file(), release, applied, applied ? "" : "too small"));
     }
 
     @Override

@@ -356,7 +356,7 @@ class TuningHostTest {
 
     @Test
     void instancesThatHaveNotTheLastChange_areWaitedFor() {
-        bed.reporting.offer(InstanceSpec.of("i0", "prod", "orders"), TuningFixture.FILE.file(), 1);
+        bed.instance("i0", 0, true);
         policy(TuningFixture.POLICY);
         bed.signals.level("heap", 0.9);
 

@@ -426,7 +426,8 @@ public final class AttuneNode implements AutoCloseable {
                         access.limiter()::admit,
                         restoredClients,
                         core::findClientRefusal,
-                        caller -> streams.isOver(caller, clock.millis())));
+                        caller -> streams.isOver(caller, clock.millis()),
+                        problems.outdatedClients()));
         manual.mount(table);
         ServiceLoader.load(Routes.class, Routes.class.getClassLoader()).forEach(each -> each.mount(table));
         SettingsService settings = new SettingsService(new KeyspaceClient(core.keyspace()), audit);

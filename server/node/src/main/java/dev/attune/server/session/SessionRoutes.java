@@ -13,7 +13,6 @@ import dev.attune.model.wire.Encoder;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
-import java.time.Clock;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,16 +58,7 @@ public final class SessionRoutes implements Routes {
             @Nullable RestoredClusterClients restored,
             Supplier<Optional<String>> refusal,
             Predicate<Principal> accessEnded,
-            OutdatedClients outdated) {
-        /** Creates a gate whose refusals nobody lists. */
-        public Gate(
-                Consumer<String> rateLimit,
-                @Nullable RestoredClusterClients restored,
-                Supplier<Optional<String>> refusal,
-                Predicate<Principal> accessEnded) {
-            this(rateLimit, restored, refusal, accessEnded, new OutdatedClients(Clock.systemUTC()));
-        }
-    }
+            OutdatedClients outdated) {}
 
     public SessionRoutes(SessionServices services, Gate gate) {
         this.services = services;

@@ -57,8 +57,6 @@ final class Subscriber implements SubscriptionService.Subscription {
     long lastLock;
     // Lane only. The ids of the undecided writes that it has; null before its first update, and without receipts.
     @Nullable List<Long> openWrites;
-    // Lane only. Those of them that it may have got from a node without receipts.
-    List<Long> writesWithoutReceipt = List.of();
 
     Subscriber(
             ViewKey key,

@@ -68,7 +68,7 @@ public interface SubscriptionService {
      * @param asWritten whether it takes layers and resolves placeholders itself
      * @param resumeAfterRevision the last revision that the client applied; 0 to start with the complete state
      * @param receipts whether it keeps receipts, and so gets each update as a {@link SubscriptionMessage.Step}
-     * @param openWrites the ids of the undecided writes that it has; null if it does not know them
+     * @param openWrites the ids of the undecided writes that it has; null unless it resumes with receipts
      */
     record Criteria(
             InstanceSpec instance,

@@ -121,8 +121,7 @@ final class View {
                 && id.isEmpty()
                 && state.findSwitchRevision(directive.rollout()) > 0)
             return Optional.of(new Directive.Subject(0, false));
-        return id.filter(each -> !member.writesWithoutReceipt.contains(each))
-                .map(each -> new Directive.Subject(each, due.followsVote()));
+        return id.map(each -> new Directive.Subject(each, due.followsVote()));
     }
 
     private UndecidedWrites findUndecided(ApplicationState state, Subscriber member) {
@@ -191,10 +190,6 @@ final class View {
             return;
         }
         UndecidedWrites writes = findUndecided(state, member);
-        if (member.openWrites == null && earlier > 0) {
-            member.writesWithoutReceipt = writes.listIdsWithout(List.of());
-            member.openWrites = member.writesWithoutReceipt;
-        }
         List<Long> missing = member.openWrites == null ? List.of() : writes.listMissing(member.openWrites);
         List<SubscriptionMessage.Step> steps = new ArrayList<>();
         CanarySelection last = null;

@@ -37,7 +37,7 @@
  * <p>For example, an instance reconnects after the open writes A and B and the immediate write C. It gets C, then A, then B. If it fails on A,
  * its receipts say that A failed and B was applied, however often and in whichever order it is asked.
  *
- * <p>HTTP participants have no receipts. {@link dev.attune.rollout.write.LegacyAnswers} infers their results.
+ * <p>HTTP participants have no receipts. {@link dev.attune.rollout.write.ResultInference} infers their results.
  *
  * <h2>What cannot be known</h2>
  *

@@ -3,7 +3,7 @@ package dev.attune.services.rollouts;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.rollout.agent.Probe;
-import dev.attune.rollout.write.LegacyAnswers;
+import dev.attune.rollout.write.ResultInference;
 import dev.attune.services.instances.InstanceRegistry;
 import dev.attune.services.subscribe.OwedDirective;
 import dev.attune.services.subscribe.SharedUpdate;
@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 public final class VoterConnection {
 
     private final InstanceRegistry.Entry entry;
-    private final LegacyAnswers legacy;
+    private final ResultInference inference;
     private final Probe probe = new Probe();
     private volatile Voters.@Nullable Seat seat;
 
     /** @param receipts whether the client keeps receipts, and so also knows when to abstain */
     public VoterConnection(InstanceRegistry.Entry entry, boolean receipts) {
         this.entry = entry;
-        this.legacy = new LegacyAnswers(this::listStatuses, receipts ? Set::of : this::listVetoes);
+        this.inference = new ResultInference(this::listStatuses, receipts ? Set::of : this::listVetoes);
     }
 
     /** Starts the subscription. Its first message waits for this method, so an instance that has its values is a voter. */
@@ -64,31 +64,31 @@ public final class VoterConnection {
     /** Records the status of the instance's files. */
     public synchronized void report(List<ClientFrame.FileState> states, List<String> readKeys) {
         entry.report(states, readKeys);
-        legacy.reported().forEach(this::forward);
+        inference.reported().forEach(this::forward);
     }
 
     /** See {@link Voters.Seat#offer}. */
     public synchronized boolean offer(Answer answer) {
         if (probe.accept(answer)) return true;
-        Optional<Answer> judged = legacy.answered(answer);
+        Optional<Answer> judged = inference.answered(answer);
         if (judged.isPresent()) return forward(judged.get());
-        CompletableFuture.delayedExecutor(LegacyAnswers.STATUS_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+        CompletableFuture.delayedExecutor(ResultInference.STATUS_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
                 .execute(() -> settle(answer.rollout()));
         return true;
     }
 
     private synchronized void settle(long rollout) {
-        legacy.settle(rollout).ifPresent(this::forward);
+        inference.settle(rollout).ifPresent(this::forward);
     }
 
     private synchronized void beforeSending(SubscriptionMessage message) {
-        if (message instanceof SharedUpdate) legacy.beforeUpdate();
+        if (message instanceof SharedUpdate) inference.beforeUpdate();
         else if (message instanceof SubscriptionMessage.Directed directed)
-            legacy.asked(directed.directive(), directed.effect(), directed.write());
+            inference.asked(directed.directive(), directed.effect(), directed.write());
     }
 
     private boolean forward(Answer answer) {
-        return findSeat().map(taken -> taken.offer(legacy.excuse(answer))).orElse(true);
+        return findSeat().map(taken -> taken.offer(inference.excuse(answer))).orElse(true);
     }
 
     private Set<String> listVetoes() {

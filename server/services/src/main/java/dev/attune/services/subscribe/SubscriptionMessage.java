@@ -31,7 +31,7 @@ public sealed interface SubscriptionMessage
      * A rollout directive. It follows every update up to the directive's revision.
      *
      * @param update the proposed update for {@code PREPARE} and {@code DRY_RUN}; otherwise null
-     * @param effect see {@link dev.attune.rollout.write.LegacyAnswers#asked}
+     * @param effect see {@link dev.attune.rollout.write.ResultInference#asked}
      * @param write for a {@code COMMIT} to a client without receipts, the id of its write; otherwise 0
      */
     record Directed(Directive directive, @Nullable SharedUpdate update, @Nullable ReleaseEffect effect, long write)

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It also turns a veto into an abstention if the client gave the same reason before the release.
  */
-public final class LegacyAnswers {
+public final class ResultInference {
     /** A client sends a changed status within this time. If none follows a response, the last one is current. */
     public static final long STATUS_MILLIS = 2_000;
 
@@ -59,7 +59,7 @@ public final class LegacyAnswers {
      * @param status returns what the instance has last reported of its files
      * @param vetoes returns why the instance rejects the releases that it has
      */
-    public LegacyAnswers(Supplier<Collection<FileState>> status, Supplier<Set<String>> vetoes) {
+    public ResultInference(Supplier<Collection<FileState>> status, Supplier<Set<String>> vetoes) {
         this.status = status;
         this.vetoes = vetoes;
     }
@@ -199,7 +199,7 @@ public final class LegacyAnswers {
                     && failure.get().detail().startsWith(KeyStatus.HELD_BACK))
                 return judgeVeto(directive, effect, file, failure.get().detail());
             if (failure.isPresent()) return toFailure(directive, failure.get());
-            if (!state.applied() && state.keys().changed().stream().noneMatch(LegacyAnswers::hasFailed))
+            if (!state.applied() && state.keys().changed().stream().noneMatch(ResultInference::hasFailed))
                 return judgeVeto(directive, effect, file, state.reason());
             changed.addAll(state.keys().changed());
         }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The release in question changes the key {@code size}, and the instance has got another update since. */
-final class LegacyAnswersTest {
+final class ResultInferenceTest {
     private static final String FILE = "app.properties";
     private static final long WRITE = 99;
     private static final Directive COMMIT = new Directive(Directive.Kind.COMMIT, 7, 2, 10);
@@ -31,7 +31,7 @@ final class LegacyAnswersTest {
 
     private final Map<String, FileState> status = new HashMap<>();
     private Set<String> vetoes = Set.of();
-    private final LegacyAnswers evidence = new LegacyAnswers(status::values, () -> vetoes);
+    private final ResultInference evidence = new ResultInference(status::values, () -> vetoes);
 
     @Test
     void directiveRightAfterItsUpdate_needsNoStatus() {

@@ -124,8 +124,7 @@ public final class RunningFacade implements AutoCloseable {
                 fileSettings,
                 new SharedSubscriptions(keyspace, workers, secrets),
                 this::listInstance,
-                new Services.LocalNode(
-                        vertx, streams, () -> leaderKnown, this::viewCluster, keyspace::compatibilityLevel, workers));
+                new Services.LocalNode(vertx, streams, () -> leaderKnown, this::viewCluster, workers));
         for (Map.Entry<Integer, RouteTable> each :
                 protocol.serve(settings, services).entrySet()) {
             HttpListener listener = new HttpListener(vertx, each.getValue(), authorizer, streams);

@@ -1,6 +1,5 @@
 package dev.attune.server.node;
 
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.ReplicatedLog;
@@ -436,7 +435,6 @@ public final class AttuneNode implements AutoCloseable {
                 streams,
                 () -> core.notCurrent().isEmpty(),
                 () -> ClusterView.of(core.cluster().status()),
-                this::readLevel,
                 core.threads().requests());
         Services shared = new Services(
                 access.tokens(),
@@ -481,10 +479,6 @@ public final class AttuneNode implements AutoCloseable {
                 GrpcStatus::of,
                 new KvService(keys).methods()));
         return keys;
-    }
-
-    private CompatibilityLevel readLevel() {
-        return core.keyspace().compatibilityLevel();
     }
 
     private ServerFrame.Hello hello() {

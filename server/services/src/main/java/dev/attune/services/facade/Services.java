@@ -1,7 +1,5 @@
 package dev.attune.services.facade;
 
-import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.http.Authorizer;
 import dev.attune.http.LiveStreams;
 import dev.attune.services.auth.AccessKeys;
@@ -42,24 +40,13 @@ public record Services(
      * @param streams closes a stream when its caller's permissions end
      * @param ready returns whether the node knows a leader and can serve, as {@code /readyz} reports it
      * @param cluster returns the node's current view without blocking
-     * @param level returns the compatibility level without blocking
      * @param workers runs calls of the blocking services
      */
     public record LocalNode(
-            Vertx vertx,
-            LiveStreams streams,
-            BooleanSupplier ready,
-            Supplier<ClusterView> cluster,
-            Supplier<CompatibilityLevel> level,
-            Executor workers) {}
+            Vertx vertx, LiveStreams streams, BooleanSupplier ready, Supplier<ClusterView> cluster, Executor workers) {}
 
     public Executor workers() {
         return host.workers();
-    }
-
-    /** Returns whether the cluster's compatibility level has a behavior at this moment. */
-    public boolean isEnabled(Behavior behavior) {
-        return host.level().get().enables(behavior);
     }
 
     public Vertx vertx() {

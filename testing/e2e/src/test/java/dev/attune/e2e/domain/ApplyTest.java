@@ -363,9 +363,7 @@ final class ApplyTest extends SharedNodeFixture {
     }
 
     @Test
-    void rolloutWebhook_inAStrictEnvironment_needsAPermittedDestination() throws Exception {
-        ok("environment create hooked --strict");
-        ok("application create hooked/a");
+    void rolloutWebhook_needsAPermittedDestination() throws Exception {
         write("hooked/app.yaml", "a: 1\n");
         try (RecordingReceiver receiver = new RecordingReceiver()) {
             String apply = "apply hooked/a hooked --wait --webhook " + receiver.origin() + "/done";

@@ -47,6 +47,8 @@ export const findingTitles = {
   "task-failing": "Task is failing",
   "token-expires": "Token expires",
   "token-in-use-expires": "Token in use expires",
+  "member-outdated": "Node too old",
+  "upgrade-note": "Note on the upgrade",
   "client-outdated": "Client too old",
   "upgrade-header-missing": "Proxy blocks WebSockets",
   "versions-differ": "Versions differ",

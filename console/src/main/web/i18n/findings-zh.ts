@@ -47,6 +47,8 @@ export const findingTitles = {
   "task-failing": "后台任务失败",
   "token-expires": "令牌即将过期",
   "token-in-use-expires": "使用中的令牌即将过期",
+  "member-outdated": "节点版本过旧",
+  "upgrade-note": "升级提示",
   "client-outdated": "客户端版本过旧",
   "upgrade-header-missing": "代理阻止了 WebSocket",
   "versions-differ": "版本不一致",

@@ -37,6 +37,7 @@ import java.util.function.Supplier;
 /** Wires the tuning services and routes of a node. */
 public final class TuningWiring {
     private final TuningMetrics metrics = new TuningMetrics();
+    private final TuningServices services;
     private final TuningHost host;
     private final TuneRoutes routes;
     private final OverrideRoutes switches;
@@ -65,7 +66,7 @@ public final class TuningWiring {
     public TuningWiring(Dependencies given) {
         KeyspaceClient reads = new KeyspaceClient(given.keyspace());
         PolicyCache cachedPolicies = given.files().policyCache();
-        TuningServices services = new TuningServices(
+        services = new TuningServices(
                 reads,
                 given.instances(),
                 given.files().pipeline(),
@@ -119,6 +120,10 @@ public final class TuningWiring {
 
     public TuningSteps steps() {
         return steps;
+    }
+
+    public TuningServices services() {
+        return services;
     }
 
     public ProblemSource problems() {

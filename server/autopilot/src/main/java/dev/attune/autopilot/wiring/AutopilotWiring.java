@@ -20,6 +20,7 @@ import dev.attune.autopilot.signals.SignalService;
 import dev.attune.autopilot.signals.SignalSettingsRoutes;
 import dev.attune.autopilot.tuning.TuningWiring;
 import dev.attune.autopilot.tuning.engine.LeaderSignals;
+import dev.attune.autopilot.upgrade.TuningMigration;
 import dev.attune.autopilot.verdicts.CanaryAnalyzer;
 import dev.attune.autopilot.verdicts.GuardHistoryCheck;
 import dev.attune.autopilot.verdicts.Guards;
@@ -187,7 +188,7 @@ final class AutopilotWiring implements Autopilot {
 
             @Override
             public List<MigrationStep> listMigrationSteps() {
-                return List.of();
+                return List.of(new TuningMigration(tuning.services()));
             }
 
             @Override

@@ -22,6 +22,7 @@ import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.decision.Mode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,19 +34,17 @@ import org.slf4j.LoggerFactory;
  * Returns a tuned key to its declared value when its policy no longer acts. A flag that a policy has turned off stays off, and a
  * paused policy keeps its value. Used for one iteration on the leader; blocks.
  */
-final class DeclaredValueRestorer {
+public final class DeclaredValueRestorer {
     private static final Logger LOG = LoggerFactory.getLogger(DeclaredValueRestorer.class);
 
     private final TuningServices services;
-    private final LeaderTerm leadership;
     private final AppPolicies app;
     private final TuningSnapshot snapshot;
     private final AppView view;
     private final long now;
 
-    DeclaredValueRestorer(TuningServices services, LeaderTerm leadership, AppPolicies app) {
+    public DeclaredValueRestorer(TuningServices services, AppPolicies app) {
         this.services = services;
-        this.leadership = leadership;
         this.app = app;
         this.snapshot = app.snapshot();
         this.view = app.view();
@@ -53,12 +52,11 @@ final class DeclaredValueRestorer {
     }
 
     /** Returns the policies that may have left a tuned value behind. */
-    List<PolicyId> listStopped() {
-        if (!view.frozen(now).isEmpty()) return List.of();
+    public List<PolicyId> listStopped() {
         return snapshot.states().entrySet().stream()
                 .filter(each -> each.getKey().environment().equals(view.environment())
                         && each.getKey().application().equals(view.application()))
-                .filter(each -> !each.getValue().climbs() && each.getValue().moving() == null)
+                .filter(each -> !each.getValue().climbs())
                 .map(Map.Entry::getKey)
                 .filter(id -> app.find(id.name()).map(app::canRun).orElse(true))
                 .filter(id -> !describeStop(id).isEmpty())
@@ -83,28 +81,38 @@ final class DeclaredValueRestorer {
         return state == null || state.tripped().isEmpty() ? "" : "it has stopped";
     }
 
-    /** Returns whether a key was restored. A pin or a rollout of the key delays that. */
-    boolean restore(PolicyId id) {
+    /** Returns whether a key was restored. A freeze, a pin or a rollout of the key delays that. */
+    boolean restore(PolicyId id, LeaderTerm leadership) {
         PolicyState state = snapshot.state(id).orElseThrow();
         DecisionEntry.Said last = state.last();
-        if (last == null || !snapshot.pinned(id, last.key(), now).isEmpty()) return false;
+        if (last == null
+                || state.moving() != null
+                || !view.frozen(now).isEmpty()
+                || !snapshot.pinned(id, last.key(), now).isEmpty()) return false;
+        for (KeyChange change : listChanges(id))
+            if (services.findHolder(view, change.file().file(), change.key()) == 0)
+                return release(id, state, change, leadership);
+        return false;
+    }
+
+    /** Returns the changes that would restore the key of a stopped policy, one for each file that has its value. */
+    public List<KeyChange> listChanges(PolicyId id) {
+        PolicyState state = snapshot.state(id).orElseThrow();
+        DecisionEntry.Said last = state.last();
+        if (last == null) return List.of();
         String key = last.key();
+        List<KeyChange> changes = new ArrayList<>();
         for (Coordinate target : listFiles(id)) {
             String declared = DeclaredValues.findDeclared(services.reads(), target, key, state.expected());
-            if (declared.equals(state.expected())
-                    || services.findHolder(view, target, key) != 0
-                    || hasActingPolicy(target, key)) continue;
+            if (declared.equals(state.expected()) || hasActingPolicy(target, key)) continue;
             Optional<TargetFile> file = TargetFile.find(services.cachedPolicies(), view, target)
                     .filter(each -> each.setting(key).map(Setting::text).equals(Optional.of(state.expected())));
             if (file.isEmpty()) continue;
             String reason = id.name() + " returns " + key + " from " + state.expected() + " to the declared value "
                     + declared + ", as " + describeStop(id) + ".";
-            return release(
-                    id,
-                    state,
-                    new KeyChange(List.of(state.number()), file.get(), key, state.expected(), declared, reason));
+            changes.add(new KeyChange(List.of(state.number()), file.get(), key, state.expected(), declared, reason));
         }
-        return false;
+        return changes;
     }
 
     private List<Coordinate> listFiles(PolicyId id) {
@@ -121,7 +129,7 @@ final class DeclaredValueRestorer {
     }
 
     /** Needs no approval, like the rollback of a tuned change: people have released this value before. */
-    private boolean release(PolicyId id, PolicyState state, KeyChange change) {
+    private boolean release(PolicyId id, PolicyState state, KeyChange change, LeaderTerm leadership) {
         Coordinate file = change.file().file();
         ReleaseMetadata metadata =
                 new ReleaseMetadata(id.principal(), change.message(), now, ReleaseMetadata.ANY_BASE).byPolicy();

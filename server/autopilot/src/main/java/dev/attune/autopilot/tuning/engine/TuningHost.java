@@ -96,11 +96,11 @@ public final class TuningHost {
         orphans(leadership, app);
         canaries.note(app.view(), services.clock().millis());
         if (new PinKeeper(services, leadership, app).update()) return;
-        DeclaredValueRestorer restorer = new DeclaredValueRestorer(services, leadership, app);
+        DeclaredValueRestorer restorer = new DeclaredValueRestorer(services, app);
         for (PolicyId each : restorer.listStopped())
             try {
                 // The snapshot is outdated after a release, so the other policies wait for the next iteration.
-                if (restorer.restore(each)) return;
+                if (restorer.restore(each, leadership)) return;
             } catch (RuntimeException failure) {
                 logFailure(each.toString(), failure);
             }

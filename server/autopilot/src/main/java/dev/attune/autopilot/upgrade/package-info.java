@@ -1,0 +1,5 @@
+/** The tuning steps of the one-time migration; see {@link dev.attune.services.upgrade}. */
+@NullMarked
+package dev.attune.autopilot.upgrade;
+
+import org.jspecify.annotations.NullMarked;

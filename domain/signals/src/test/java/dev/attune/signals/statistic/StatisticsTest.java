@@ -23,18 +23,11 @@ class StatisticsTest {
     }
 
     @Test
-    void leastSquares_findTheLineAndItsExplainedShare() {
+    void leastSquares_findTheLine() {
         LeastSquares exact = LeastSquares.fit(new double[] {1, 2, 3}, new double[] {5, 7, 9});
-        LeastSquares rough = LeastSquares.fit(new double[] {1, 2, 3}, new double[] {1, 3, 2});
 
         assertThat(exact.slope()).isEqualTo(2);
         assertThat(exact.intercept()).isEqualTo(3);
-        assertThat(exact.r2()).isEqualTo(1, within(1e-12));
-        assertThat(rough.r2()).isEqualTo(0.25, within(1e-12));
-        assertThat(LeastSquares.spearman(new double[] {1, 2, 3, 4}, new double[] {1, 8, 9, 100}))
-                .isEqualTo(1, within(1e-12));
-        assertThat(LeastSquares.spearman(new double[] {1, 2, 3, 4}, new double[] {9, 3, 3, 1}))
-                .isEqualTo(-0.9487, within(1e-4));
     }
 
     @Test

@@ -1,4 +1,4 @@
-/** Backtests a policy on recorded metrics, and fits its model to them. */
+/** Backtests a policy on recorded metrics. */
 @NullMarked
 package dev.attune.tuning.backtest;
 

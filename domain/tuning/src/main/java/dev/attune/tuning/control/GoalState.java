@@ -61,7 +61,7 @@ final class GoalState {
     /** Whether a change of the key has ever had a measurable effect. */
     boolean effective;
 
-    /** The size of the metric's elasticity, and the typed or profiled gain from which it was learned. */
+    /** The size of the metric's elasticity, and the stated gain from which it was learned. */
     double elasticity = Double.NaN;
 
     double priorGain = Double.NaN;
@@ -193,7 +193,7 @@ final class GoalState {
                 && !(seen.throughput() < failedThroughput * LOAD_FALLEN);
     }
 
-    /** Returns the stored form. It starts with the states of earlier versions, which can lead again during a rolling upgrade. */
+    /** Returns the stored form. It starts with the fields of earlier forms, so that one reader serves all. */
     Bytes encode() {
         Encoder out = new Encoder(512);
         for (long time : new long[] {

@@ -61,17 +61,4 @@ public record ValueRange(double min, double max, double step, Scale scale, Relie
         double distance = Math.abs(from) * (direction > 0 ? factor - 1 : 1 - 1 / factor);
         return clamp(round(from + direction * Math.max(step, distance), 0));
     }
-
-    /** Returns the position of a value in the range, 0..1. */
-    public double normalised(double value) {
-        if (scale == Scale.LINEAR) return (value - min) / (max - min);
-        return StrictMath.log(value / min) / StrictMath.log(max / min);
-    }
-
-    /** Returns the value at a position in the range, 0..1. */
-    public double at(double place) {
-        double p = Math.max(0, Math.min(1, place));
-        if (scale == Scale.LINEAR) return min + p * (max - min);
-        return min * StrictMath.exp(p * StrictMath.log(max / min));
-    }
 }

@@ -29,19 +29,8 @@ public record Decision(
         Memory after) {
     private static final int FORMAT = 1;
 
-    /** Returns the whole record, from which the decision replays. */
+    /** Returns the record, from which the decision replays: the inputs, the result, and a goal's states. */
     public Bytes toBytes() {
-        return encodeBody().concat(encodeGoalStates());
-    }
-
-    /** Returns the end of the record: the goal's state before and after the decision. Empty for other policies. */
-    public Bytes encodeGoalStates() {
-        if (before.goal().isEmpty() && after.goal().isEmpty()) return Bytes.EMPTY;
-        return new Encoder(512).bytes(before.goal()).bytes(after.goal()).toBytes();
-    }
-
-    /** Returns the start of the record, which every version reads: the inputs, then the result. */
-    public Bytes encodeBody() {
         Encoder out = new Encoder(512);
         out.byteValue(FORMAT).text(decider.policy()).text(decider.version()).text(decider.key());
         tick.write(out);
@@ -56,6 +45,8 @@ public record Decision(
         for (String guard : guards.passed()) out.text(guard);
         outcome.write(out);
         after.writeWithoutGoal(out);
+        if (!before.goal().isEmpty() || !after.goal().isEmpty())
+            out.bytes(before.goal()).bytes(after.goal());
         return out.toBytes();
     }
 

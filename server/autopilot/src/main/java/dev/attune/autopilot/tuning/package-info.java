@@ -4,7 +4,7 @@
  *
  * <p>About once a second, {@code TuningHost} reads the keys under {@code tune/}. For each policy that is due, a
  * {@code PolicyIteration} gathers the metrics, the file and the inputs of the safety checks, and calls the pure
- * {@code Decider}. A hill-climbing policy uses a {@code ClimbIteration}, whose trials are rollouts.
+ * {@code Decider}.
  */
 @NullMarked
 package dev.attune.autopilot.tuning;

@@ -114,6 +114,7 @@ final class ReleasedTuningTest {
         assertThat(cli.ok("", "tune", "timeline", "prod/climb", "size")).contains("TRY", "WON");
         assertThat(cli.ok("", "tune", "explain", "prod/climb/p")).contains("applies it to all instances");
         assertThat(cli.ok("", "tune", "explain", "prod/climb/p", "1")).contains("not possible");
+        assertThat(cli.ok("", "tune", "explain", "prod/limit/p", "10")).contains("gives the same decision");
         assertThat(cli.ok("", "tune", "explain", "prod/shadow/p", "5"))
                 .contains("in shadow mode", "mode recommend", "gives the same decision");
     }

@@ -86,36 +86,31 @@ final class DecisionWriter {
      */
     void decide(DueTick due, Memory memory, String owner) {
         Decision first = due.decide(memory);
-        RefusalReason refusal = first.guards().refusal();
-        String wanted = !first.proposal().change()
-                ? due.tick().current().text()
-                : refusal == null
-                        ? first.guards().to().text()
-                        : first.proposal().to().text();
-        if (first.proposal().change() && refusal == null && !owner.isEmpty()) {
+
+        if (first.proposal().change() && first.guards().refusal() == null && !owner.isEmpty()) {
             DueTick other = due.withFacts(facts -> facts.withConcurrentChanges(
                     facts.busy(), owner, facts.changesInFlight(), facts.changesInFlightCluster()));
-            record(other, other.decide(memory), wanted);
+            record(other, other.decide(memory));
             return;
         }
 
         if (!first.applies()) {
-            record(due, first, wanted);
+            record(due, first);
             return;
         }
         try {
-            apply(due, first, wanted);
+            apply(due, first);
         } catch (RuntimeException failure) {
             String why = DecisionLog.describePermanentRefusal(failure);
             if (why.isEmpty()) throw failure;
             DueTick blocked = due.withFacts(facts -> facts.withOverrides(facts.killed(), facts.pinned(), why));
-            record(blocked, blocked.decide(memory), wanted);
+            record(blocked, blocked.decide(memory));
         }
     }
 
-    private void record(DueTick due, Decision decision, String wanted) {
+    private void record(DueTick due, Decision decision) {
         DecisionEntry entry = entry(due, decision);
-        PolicyState after = at.state().decided(entry, decision.after(), wanted);
+        PolicyState after = at.state().decided(entry, decision.after());
         Map<String, ManualOverride> pins = new TreeMap<>();
         due.handPin().ifPresent(pin -> pins.put(at.policy().key(), pin));
         PolicyState.Verifying watched = at.state().verifying();
@@ -134,13 +129,13 @@ final class DecisionWriter {
         log.write(transaction, entry);
     }
 
-    private void apply(DueTick due, Decision decision, String wanted) {
+    private void apply(DueTick due, Decision decision) {
         DecisionEntry entry = entry(due, decision);
         DecisionEntry.Said said = entry.said();
         KeyChange change =
                 new KeyChange(List.of(entry.number()), due.file(), said.key(), said.from(), said.to(), said.sentence());
         boolean urgent = decision.proposal().urgent();
-        PolicyState next = at.state().decided(entry, decision.after(), wanted);
+        PolicyState next = at.state().decided(entry, decision.after());
         changes.apply(change, next, (transaction, effect) -> {
             log.add(transaction, entry.with(effect));
             noteCheckedMove(transaction, decision);
@@ -188,8 +183,7 @@ final class DecisionWriter {
                 decision.measuresGoal()
                         ? health.plusGoalTime(due.tick().elapsedMillis(), decision.meetsGoal())
                         : health);
-        return log.entry(due.tick().nowMillis(), said, decision.encodeBody())
-                .withGoalStates(decision.encodeGoalStates());
+        return log.entry(due.tick().nowMillis(), said, decision.toBytes());
     }
 
     /** Names the instances on which a canary rule overrides the key. Their metrics do not respond to the policy. */

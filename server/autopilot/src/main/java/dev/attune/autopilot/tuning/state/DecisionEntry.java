@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param made the release or rollout that the decision created
  * @param term the term of the leader that made it
  * @param record the canonical bytes, in Base64
- * @param goalStates the end of a goal's record, in Base64, or null; separate because version 26f2b12 refuses a longer
- *     record
+ * @param goalStates null, except in stored decisions that have the end of a goal's record here, in Base64
  */
 public record DecisionEntry(
         long number,
@@ -67,19 +66,6 @@ public record DecisionEntry(
 
     public DecisionEntry with(Effect effect) {
         return new DecisionEntry(number, atMillis, source, said, effect, term, record, goalStates);
-    }
-
-    public DecisionEntry withGoalStates(Bytes states) {
-        if (states.isEmpty()) return this;
-        return new DecisionEntry(
-                number,
-                atMillis,
-                source,
-                said,
-                made,
-                term,
-                record,
-                Base64.getEncoder().encodeToString(states.toArray()));
     }
 
     public Bytes recordBytes() {

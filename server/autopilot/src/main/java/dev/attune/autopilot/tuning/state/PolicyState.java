@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param memory the canonical state of the controller and the safety checks, in Base64
  * @param expected the key's value unless someone else changed it; empty before the first decision
  * @param lastGood the last value that passed verification, at first the initial one; empty before the first decision
- * @param wish the latest proposal
  * @param verifying the change that is being verified
  * @param moving the change that is being rolled out
  * @param asked the change that awaits approval
@@ -32,7 +31,6 @@ public record PolicyState(
         String memory,
         String expected,
         String lastGood,
-        String wish,
         @Nullable Verifying verifying,
         @Nullable Moving moving,
         @Nullable Asked asked,
@@ -87,7 +85,7 @@ public record PolicyState(
 
     /** Returns the state before the first decision. */
     public static PolicyState fresh(Memory memory) {
-        return new PolicyState(0, 0, packed(memory), "", "", "", null, null, null, null, null);
+        return new PolicyState(0, 0, packed(memory), "", "", null, null, null, null, null);
     }
 
     /** Returns whether the policy used hill climbing when this state was written. */
@@ -141,7 +139,7 @@ public record PolicyState(
     }
 
     /** Returns the state after a decision. */
-    public PolicyState decided(DecisionEntry entry, Memory after, String wanted) {
+    public PolicyState decided(DecisionEntry entry, Memory after) {
 
         return new PolicyState(
                 entry.number(),
@@ -150,7 +148,6 @@ public record PolicyState(
                 entry.said().from(),
                 // The value at the policy's first decision is the initial fallback.
                 lastGood.isEmpty() ? entry.said().from() : lastGood,
-                wanted,
                 verifying,
                 moving,
                 asked,
@@ -161,12 +158,11 @@ public record PolicyState(
     public PolicyState withMemory(Memory now) {
 
         return new PolicyState(
-                number, atMillis, packed(now), expected, lastGood, wish, verifying, moving, asked, last, decrease);
+                number, atMillis, packed(now), expected, lastGood, verifying, moving, asked, last, decrease);
     }
 
     public PolicyState expecting(String value) {
-        return new PolicyState(
-                number, atMillis, memory, value, lastGood, wish, verifying, moving, asked, last, decrease);
+        return new PolicyState(number, atMillis, memory, value, lastGood, verifying, moving, asked, last, decrease);
     }
 
     /** Returns the state after automation has changed a key on some or all instances. */
@@ -183,26 +179,23 @@ public record PolicyState(
     }
 
     private PolicyState withDecrease(@Nullable Decrease now) {
-        return new PolicyState(number, atMillis, memory, expected, lastGood, wish, verifying, moving, asked, last, now);
+        return new PolicyState(number, atMillis, memory, expected, lastGood, verifying, moving, asked, last, now);
     }
 
     public PolicyState withLastGood(String value) {
-        return new PolicyState(
-                number, atMillis, memory, expected, value, wish, verifying, moving, asked, last, decrease);
+        return new PolicyState(number, atMillis, memory, expected, value, verifying, moving, asked, last, decrease);
     }
 
     public PolicyState verifying(@Nullable Verifying now) {
-        return new PolicyState(number, atMillis, memory, expected, lastGood, wish, now, moving, asked, last, decrease);
+        return new PolicyState(number, atMillis, memory, expected, lastGood, now, moving, asked, last, decrease);
     }
 
     public PolicyState moving(@Nullable Moving now) {
-        return new PolicyState(
-                number, atMillis, memory, expected, lastGood, wish, verifying, now, asked, last, decrease);
+        return new PolicyState(number, atMillis, memory, expected, lastGood, verifying, now, asked, last, decrease);
     }
 
     public PolicyState asking(@Nullable Asked now) {
-        return new PolicyState(
-                number, atMillis, memory, expected, lastGood, wish, verifying, moving, now, last, decrease);
+        return new PolicyState(number, atMillis, memory, expected, lastGood, verifying, moving, now, last, decrease);
     }
 
     private static String packed(Memory memory) {

@@ -634,19 +634,14 @@ class TuningHostTest {
     }
 
     @Test
-    void aGoalsState_isStoredOutsideTheRecordThatEarlierVersionsRead() {
+    void aGoalsState_isStoredInItsDecision() {
         policy(TuningFixture.POLICY);
         bed.steps(host, 8);
         DecisionEntry entry = bed.newest(TuningFixture.QUEUE);
-        String stored = entry.encode().toUtf8();
-        DecisionEntry earlier = DecisionEntry.decode(Bytes.utf8(stored.replaceFirst(",\"goalStates\":\"[^\"]+\"", "")));
 
         assertThat(RecordedDecision.read(entry.recordBytes()).after().goal())
                 .isNotEqualTo(Bytes.EMPTY)
                 .isEqualTo(bed.state(TuningFixture.QUEUE).remembered().goal());
-        assertThat(RecordedDecision.read(earlier.recordBytes()).after().goal()).isEqualTo(Bytes.EMPTY);
-        assertThat(RecordedDecision.read(earlier.recordBytes()).after().guards().quarantines())
-                .isEmpty();
     }
 
     @Test

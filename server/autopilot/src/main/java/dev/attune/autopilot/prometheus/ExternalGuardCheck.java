@@ -3,8 +3,6 @@ package dev.attune.autopilot.prometheus;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.autopilot.verdicts.Guards;
-import dev.attune.config.settings.CompatibilityLevel;
-import dev.attune.config.settings.CompatibilityLevel.Behavior;
 import dev.attune.health.guards.GuardSpec;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
@@ -21,16 +19,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /** Refuses a rollout whose PromQL does not run or has no series, or whose alert is unknown or already firing. Then checks the other guards. */
 public record ExternalGuardCheck(
-        Guards guards,
-        PrometheusClient prometheus,
-        AlertService alerts,
-        InstanceReader instances,
-        Supplier<CompatibilityLevel> level,
-        GuardCheck next)
+        Guards guards, PrometheusClient prometheus, AlertService alerts, InstanceReader instances, GuardCheck next)
         implements GuardCheck {
     private static final int INSTANCES_MAX = 100;
 
@@ -76,7 +68,6 @@ public record ExternalGuardCheck(
         if (guard.guard().critical()
                 && !presence.isEmpty()
                 && !ids.isEmpty()
-                && level.get().enables(Behavior.GUARD_SERIES_CHECKED)
                 && query(scope, presence, ids).reading().isMissing()) return ExternalQueryPoller.NO_SERIES;
         return findAbsentMetrics(scope, guard, ids);
     }
@@ -101,7 +92,7 @@ public record ExternalGuardCheck(
         // Another metric as the fallback says that a counter appears only with its first event.
         if (absent.isEmpty() || (!all && !guard.query().text().contains("vector"))) return "";
         String problem = "Prometheus has no series of " + String.join(", ", absent);
-        if (all && guard.guard().critical() && level.get().enables(Behavior.GUARD_TARGETS_CHECKED)) return problem;
+        if (all && guard.guard().critical()) return problem;
         RequestWarnings.add(WarningCode.MATCHES_NOTHING, "Guard " + name + " may miss a failure: " + problem + ".");
         return "";
     }

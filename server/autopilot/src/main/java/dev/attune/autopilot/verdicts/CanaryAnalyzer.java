@@ -172,8 +172,7 @@ public final class CanaryAnalyzer {
             if (known != null) return known;
         }
         boolean isProtected = record.kind() == RolloutKind.PROTECTED_WRITE || name.endsWith(FIRST_STAGE);
-        StageWatch watch =
-                new StageWatch(dependencies.signals(), specs, times, () -> isProtected || guards.comparesRoutes());
+        StageWatch watch = new StageWatch(dependencies.signals(), specs, times);
         if (isProtected) watch.protect();
         reads.one(RolloutKeys.verdict(record.environment(), record.number()), ReadLevel.STALE)
                 .ifPresent(stored -> watch.takeOver(RolloutRecordCodec.decodeVerdict(stored.value())));

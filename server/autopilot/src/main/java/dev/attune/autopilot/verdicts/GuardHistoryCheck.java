@@ -62,7 +62,7 @@ public final class GuardHistoryCheck implements GuardCheck {
 
     @Override
     public void check(String environment, Collection<String> applications, String text) {
-        Futures.await(PolicyTexts.compile(text.length(), () -> guards.readNew(text)));
+        Futures.await(PolicyTexts.compile(text.length(), () -> guards.read(text)));
         for (String application : applications) check(new SignalScope(environment, application), text);
     }
 

@@ -46,7 +46,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -72,7 +71,6 @@ final class StageWatch {
     private final LeaderSignalStore signals;
     private final List<GuardSpec> guards;
     private final RolloutTimes times;
-    private final BooleanSupplier comparesRoutes;
     private final ProtectedStage protection;
     private final FleetHistories histories;
     private final List<CodedWarning> warnings = new ArrayList<>();
@@ -99,8 +97,7 @@ final class StageWatch {
     private long changedAtMillis = -1;
     private long checkedStep = Long.MIN_VALUE;
 
-    StageWatch(LeaderSignalStore signals, List<GuardSpec> guards, RolloutTimes times, BooleanSupplier comparesRoutes) {
-        this.comparesRoutes = comparesRoutes;
+    StageWatch(LeaderSignalStore signals, List<GuardSpec> guards, RolloutTimes times) {
         this.signals = signals;
         this.guards = List.copyOf(guards);
         this.times = times;
@@ -315,24 +312,19 @@ final class StageWatch {
         }
         Change change = new Change(begunMillis, changedAtMillis, calmMillis);
         Disturbances others = times.findDisturbances(scope, rollout);
-        Function<LeaderSignalStore.View, StageAnalysis> analyze = view ->
-                new StageAnalysis(view.store(), withoutDeparted(cohorts, view.fleet()), change, others, nowMillis);
         CanaryCondition condition =
                 histories.readCondition(scope, sides.list(scope, ComparisonSide.CANARY), changedAtMillis, nowMillis);
-        Function<StageAnalysis, StageReview> byRoute = analysis ->
-                analysis.review(evaluator, guards, stage, earlier, histories.read(scope, analysis), condition);
-        boolean strict = comparesRoutes.getAsBoolean() && guards.stream().anyMatch(GuardSpec.Http.class::isInstance);
-        StageReview review =
-                evaluateWithBackoff(scope, nowMillis, () -> evaluator.evaluate(stage), analyze.andThen(analysis -> {
-                    StageReview found = strict
-                            ? byRoute.apply(analysis)
-                            : StageReview.of(analysis.evaluate(evaluator, guards, stage, earlier));
-                    charts.record(scope, guards, new GuardSampler(analysis));
-                    return found;
-                }));
+        boolean readsRequests = guards.stream().anyMatch(GuardSpec.Http.class::isInstance);
+        StageReview review = evaluateWithBackoff(scope, nowMillis, () -> evaluator.evaluate(stage), view -> {
+            StageAnalysis analysis =
+                    new StageAnalysis(view.store(), withoutDeparted(cohorts, view.fleet()), change, others, nowMillis);
+            StageReview found = readsRequests
+                    ? analysis.review(evaluator, guards, stage, earlier, histories.read(scope, analysis), condition)
+                    : StageReview.of(analysis.evaluate(evaluator, guards, stage, earlier));
+            charts.record(scope, guards, new GuardSampler(analysis));
+            return found;
+        });
         StageVerdict verdict = review.stage();
-        if (!strict && verdict.verdict() == Verdict.OK && hasHttpGuard())
-            warnOfStricterVerdict(scope, nowMillis, analyze.andThen(byRoute));
         for (GuardVerdict tile : verdict.tiles())
             if (Double.isFinite(tile.evidence())) inStage.put(tile.guard(), tile.evidence());
         if (warm || errors.isEmpty()) return review;
@@ -354,20 +346,6 @@ final class StageWatch {
         SortedMap<String, ComparisonSide> same = new TreeMap<>(cohorts);
         same.keySet().removeIf(each -> !tested.contains(versions.getOrDefault(each, "")));
         return same.containsValue(ComparisonSide.BASELINE) ? same : cohorts;
-    }
-
-    /** This is a query of its own, so that its timeout cannot keep the stage from passing. */
-    private void warnOfStricterVerdict(
-            SignalScope scope, long nowMillis, Function<LeaderSignalStore.View, StageReview> review) {
-        try {
-            StageVerdict stricter = signals.ask(scope, nowMillis, review).stage();
-            if (stricter.verdict() != Verdict.OK)
-                warnings.add(WarningCode.UNPROTECTED.with("From compatibility level 6 on, " + scope
-                        + " would not pass stage " + (stage + 1) + ": " + stricter.reason()));
-        } catch (AttuneException e) {
-            if (!QueryTimeout.needsBackoff(e)) throw e;
-            warnings.add(WarningCode.NOT_CHECKED.with("The routes of " + scope + " could not be compared in time."));
-        }
     }
 
     /** Leaves out the baseline instances that are no longer connected, as after scaling in. A missing canary still counts. */

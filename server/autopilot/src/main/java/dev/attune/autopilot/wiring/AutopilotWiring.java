@@ -76,7 +76,7 @@ final class AutopilotWiring implements Autopilot {
         this.reads = new KeyspaceClient(sources.keyspace());
         this.alerts = new AlertService(reads, clock);
         this.rolloutTimes = new RolloutTimes(host.steps());
-        this.guards = new Guards(reads::compatibilityLevel);
+        this.guards = new Guards();
         this.signals = new SignalNode(new SignalNode.Dependencies(
                 sources.keyspace(),
                 sources.directory(),
@@ -126,7 +126,6 @@ final class AutopilotWiring implements Autopilot {
                 prometheus,
                 alerts,
                 sources.instances(),
-                reads::compatibilityLevel,
                 new GuardHistoryCheck(signals, guards, rolloutTimes, clock));
     }
 

@@ -3,7 +3,6 @@ package dev.attune.autopilot.verdicts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.autopilot.signals.SignalStoreFixture;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
@@ -52,7 +51,7 @@ class CanaryAnalyzerTest {
                             () -> CompletableFuture.completedFuture(rollouts),
                             queue::add,
                             Clock.systemUTC()),
-                    new Guards(() -> CompatibilityLevel.NEWEST),
+                    new Guards(),
                     new RolloutTimes(Steps.DEFAULT));
 
             CompletableFuture<Void> round = analyzer.check();

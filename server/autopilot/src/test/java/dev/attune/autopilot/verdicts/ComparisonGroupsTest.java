@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.autopilot.signals.SignalStoreFixture;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
@@ -74,8 +73,8 @@ class ComparisonGroupsTest {
 
     @Test
     void stageWithoutCanaries_doesNotPass() {
-        StageWatch watch = new StageWatch(
-                SignalStoreFixture.create(System::nanoTime), List.of(), new RolloutTimes(Steps.DEFAULT), () -> true);
+        StageWatch watch =
+                new StageWatch(SignalStoreFixture.create(System::nanoTime), List.of(), new RolloutTimes(Steps.DEFAULT));
 
         var finding = watch.check(new Rollout(inStage(0), 1, new TreeMap<>()), 1_700_000_000_000L);
 
@@ -87,9 +86,8 @@ class ComparisonGroupsTest {
         AtomicLong nanos = new AtomicLong();
         StageWatch watch = new StageWatch(
                 SignalStoreFixture.create(() -> nanos.addAndGet(11_000_000_000L)),
-                new Guards(() -> CompatibilityLevel.NEWEST).read("guards: [{name: g, alert: Down}]"),
-                new RolloutTimes(Steps.DEFAULT),
-                () -> true);
+                new Guards().read("guards: [{name: g, alert: Down}]"),
+                new RolloutTimes(Steps.DEFAULT));
         Rollout rollout = new Rollout(inStage(1), 1, new TreeMap<>(targets));
         long now = 1_700_000_000_000L;
 

@@ -59,8 +59,7 @@ final class ImportedStageTest {
             RolloutPlan plan = new RolloutPlan(List.of(move), stage, "ana", "", "", 20_000);
             RolloutRecord record = RolloutRecord.created(seed + 1, plan, Phase.PENDING, fleet.nowMillis())
                     .movedToStage(0, place.applyAsLong(canary), "", fleet.nowMillis());
-            StageWatch watch =
-                    new StageWatch(fleet.store, CanaryJudge.GUARDS, new RolloutTimes(Steps.DEFAULT), () -> true);
+            StageWatch watch = new StageWatch(fleet.store, CanaryJudge.GUARDS, new RolloutTimes(Steps.DEFAULT));
             watch.protect();
             for (int second = 0; second < 400; second++) {
                 script.run(fleet, canary, second);

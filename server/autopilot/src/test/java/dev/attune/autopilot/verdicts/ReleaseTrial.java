@@ -2,7 +2,6 @@ package dev.attune.autopilot.verdicts;
 
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.autopilot.signals.SimulatedCompany;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
@@ -59,10 +58,10 @@ final class ReleaseTrial {
         RolloutRecord record = RolloutRecord.created(number, plan, Phase.PENDING, now)
                 .movedToStage(0, place.applyAsLong(canary), "", now);
         rollout = new Rollout(record, 1, targets);
-        var guards = new Guards(() -> CompatibilityLevel.NEWEST).read("guards: [default]");
+        var guards = new Guards().read("guards: [default]");
         // As the check before a rollout does.
         company.store.want(scope, "guards/default", Guards.selectors(guards), Long.MAX_VALUE);
-        watch = new StageWatch(company.store, guards, times, () -> true);
+        watch = new StageWatch(company.store, guards, times);
         finding = watch.check(rollout, now).orElseThrow();
     }
 

@@ -2,12 +2,9 @@ package dev.attune.services.policies;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.health.guards.GuardSpec;
 import dev.attune.health.verdict.Guard;
 import dev.attune.http.Json;
-import dev.attune.model.AttuneException;
-import dev.attune.model.ErrorCode;
 import dev.attune.signals.series.Selector;
 import java.util.List;
 import java.util.Locale;
@@ -49,13 +46,5 @@ public final class GuardTexts {
             }
         }
         return Json.write(holder).toUtf8();
-    }
-
-    /** Refuses guards that a node could not read after a downgrade. */
-    public static void requireLevel(List<GuardSpec> guards, CompatibilityLevel level) {
-        if (!level.enables(CompatibilityLevel.Behavior.GUARDS_COMPARE_ROUTES)
-                && guards.stream().anyMatch(GuardSpec::limitsLatency))
-            throw new AttuneException(
-                    ErrorCode.INVALID_ARGUMENT, "A limit for http:latency needs compatibility level 6.");
     }
 }

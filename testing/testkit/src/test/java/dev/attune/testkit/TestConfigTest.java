@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 final class TestConfigTest {
     private record Pool(int min, int max, @DefaultValue("5s") Duration patience) {
@@ -105,5 +106,14 @@ final class TestConfigTest {
         test.set("a", "2");
 
         assertThat(told).containsExactly("first 2", "second 2", "first 3", "second 3");
+    }
+
+    @Test
+    @Timeout(120)
+    void reportOfAFailedStart_returnsBecauseThereIsNoServer() {
+        try (TestConfig test = TestConfig.ofFile("app.yaml", "size: 1")) {
+            assertThat(test.config().reportStartFailure(new IllegalStateException("no pool")))
+                    .isFalse();
+        }
     }
 }

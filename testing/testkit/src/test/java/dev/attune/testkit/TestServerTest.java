@@ -58,6 +58,7 @@ final class TestServerTest {
 
     @Nested
     @AttuneLevel(1)
+    @SuppressWarnings("NullAway.Init")
     final class WithLowLevel {
         @RegisterExtension
         final BeforeEachCallback capture = context -> this.context = context;

@@ -155,7 +155,7 @@
       <dependency><groupId>dev.attune</groupId><artifactId>attune-access</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-http</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.attune</groupId><artifactId>attune-centre</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.attune</groupId><artifactId>attune-services</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-workflows</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-autopilot</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-console</artifactId><version>${project.version}</version></dependency>

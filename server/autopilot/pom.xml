@@ -13,7 +13,7 @@
   <description>Metric ingestion, canary analysis and the tuning engine.</description>
 
   <dependencies>
-    <dependency><groupId>dev.attune</groupId><artifactId>attune-centre</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-services</artifactId></dependency>
     <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-harness</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-workflows</artifactId><scope>test</scope></dependency>
@@ -25,7 +25,7 @@
       <id>test-jars</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
       <dependencies>
-        <dependency><groupId>dev.attune</groupId><artifactId>attune-centre</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>dev.attune</groupId><artifactId>attune-services</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
         <dependency><groupId>dev.attune</groupId><artifactId>attune-tuning</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>

@@ -13,7 +13,7 @@
   <description>Compatibility APIs for unmodified clients of other config servers.</description>
 
   <dependencies>
-    <dependency><groupId>dev.attune</groupId><artifactId>attune-centre</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-services</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
@@ -32,7 +32,7 @@
       <id>test-jars</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
       <dependencies>
-        <dependency><groupId>dev.attune</groupId><artifactId>attune-centre</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>dev.attune</groupId><artifactId>attune-services</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

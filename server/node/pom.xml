@@ -20,7 +20,7 @@
     <dependency><groupId>dev.attune</groupId><artifactId>attune-transport</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-consensus-raft</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-consensus-paxos</artifactId></dependency>
-    <dependency><groupId>dev.attune</groupId><artifactId>attune-centre</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-services</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-workflows</artifactId></dependency>
     <!-- Loaded through META-INF/services. Whoever embeds a node, such as the testkit, gets it from here. -->
     <dependency><groupId>dev.attune</groupId><artifactId>attune-autopilot</artifactId><scope>runtime</scope></dependency>
@@ -49,7 +49,7 @@
       <id>test-jars</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
       <dependencies>
-        <dependency><groupId>dev.attune</groupId><artifactId>attune-centre</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>dev.attune</groupId><artifactId>attune-services</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>attune-centre</artifactId>
+  <artifactId>attune-services</artifactId>
   <description>The services and their routes: files, keys, changes, rollouts, instances, tokens, audit, secrets.</description>
 
   <dependencies>

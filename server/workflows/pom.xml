@@ -13,7 +13,7 @@
   <description>Workflows on top of the services: apply, promotion, search and export, the catalog, drafts, the overview and the timeline.</description>
 
   <dependencies>
-    <dependency><groupId>dev.attune</groupId><artifactId>attune-centre</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-services</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-harness</artifactId><scope>test</scope></dependency>
   </dependencies>
 
@@ -23,7 +23,7 @@
       <id>test-jars</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
       <dependencies>
-        <dependency><groupId>dev.attune</groupId><artifactId>attune-centre</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>dev.attune</groupId><artifactId>attune-services</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

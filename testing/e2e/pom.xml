@@ -161,7 +161,7 @@
       <activation><property><name>!maven.test.skip</name></property></activation>
       <dependencies>
         <dependency><groupId>dev.attune</groupId><artifactId>attune-facades</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-        <dependency><groupId>dev.attune</groupId><artifactId>attune-centre</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>dev.attune</groupId><artifactId>attune-services</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

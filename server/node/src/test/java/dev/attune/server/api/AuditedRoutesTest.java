@@ -108,7 +108,7 @@ final class AuditedRoutesTest {
             Map.entry("memberAdd", "member.add"),
             Map.entry("memberPromote", "member.promote"),
             Map.entry("memberRemove", "member.remove"),
-            Map.entry("putLevel", "cluster.level"),
+            Map.entry("upgradeAccept", "upgrade.accept"),
             Map.entry("clusterRebalance", "cluster.rebalance"),
             Map.entry("leaderTransfer", "leader.transfer"),
             Map.entry("putAuditSettings", "audit.settings"),

@@ -10,7 +10,6 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.Futures;
-import dev.attune.services.keyspace.ClusterFeature;
 import dev.attune.services.keyspace.KeyspaceClient;
 import java.util.List;
 
@@ -49,7 +48,7 @@ public final class DrainService {
         requireMember(member);
         if (cluster.status().log().membership().witnesses().contains(member))
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, member + " is a witness, and has no clients.");
-        keys.requireFeature(ClusterFeature.DRAINING);
+
         if (Substitutes.find(member, cluster.status(), Futures.await(cluster.health()))
                 .isEmpty())
             throw new AttuneException(

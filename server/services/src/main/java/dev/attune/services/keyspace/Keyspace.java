@@ -1,6 +1,5 @@
 package dev.attune.services.keyspace;
 
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
@@ -58,21 +57,6 @@ public interface Keyspace {
      */
     default CompletableFuture<List<Long>> lastChanges(List<KeyRange> ranges, long revision) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("lastChanges"));
-    }
-
-    /** Fails with {@code FAILED_PRECONDITION} while a member of the cluster lacks the feature. A keyspace without members has every feature. */
-    default CompletableFuture<Void> checkFeature(ClusterFeature feature) {
-        return CompletableFuture.completedFuture(null);
-    }
-
-    /** Checks a feature before its data is written, and stores its data format, so that earlier versions refuse the data. */
-    default CompletableFuture<Void> requireFeature(ClusterFeature feature) {
-        return checkFeature(feature);
-    }
-
-    /** Returns the compatibility level in this node's state. A keyspace without members has the newest. */
-    default CompatibilityLevel compatibilityLevel() {
-        return CompatibilityLevel.NEWEST;
     }
 
     /**

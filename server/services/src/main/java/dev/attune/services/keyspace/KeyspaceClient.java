@@ -1,6 +1,5 @@
 package dev.attune.services.keyspace;
 
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -38,37 +37,6 @@ public final class KeyspaceClient {
     /** Starts a watch on this node's state. */
     public Keyspace.Watch watch(WatchSpec spec, WatchSink sink) {
         return keyspace.watch(spec, sink);
-    }
-
-    /** Fails with {@code FAILED_PRECONDITION} while a member of the cluster lacks the feature. See {@link Keyspace#requireFeature}. */
-    public void requireFeature(ClusterFeature feature) {
-        Futures.await(keyspace.requireFeature(feature));
-    }
-
-    /** Works like {@link #requireFeature}, for a feature whose data earlier versions can read. */
-    public void checkFeature(ClusterFeature feature) {
-        Futures.await(keyspace.checkFeature(feature));
-    }
-
-    /** Returns the compatibility level in this node's state. Waits at most for the store's read lock. */
-    public CompatibilityLevel compatibilityLevel() {
-        return keyspace.compatibilityLevel();
-    }
-
-    /** Returns whether every member of the cluster has the feature. If so, the feature counts as used. */
-    public boolean supports(ClusterFeature feature) {
-        try {
-            requireFeature(feature);
-            return true;
-        } catch (AttuneException e) {
-            if (e.code() != ErrorCode.FAILED_PRECONDITION) throw e;
-            return false;
-        }
-    }
-
-    /** Requires a feature only if it is used. */
-    public void requireFeatureIf(boolean used, ClusterFeature feature) {
-        if (used) requireFeature(feature);
     }
 
     /** See {@link Keyspace#requireCurrentFormat}. */

@@ -121,7 +121,6 @@ final class ServicesTest {
             "LoginService.update",
             "LoginService.listNames",
             "LoginService.listGroups",
-            "LoginService.compatibilityLevel",
             "UserService.logIn",
             "UserService.exists",
             "UserService.hasUsers",

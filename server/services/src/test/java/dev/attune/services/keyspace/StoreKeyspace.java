@@ -1,6 +1,5 @@
 package dev.attune.services.keyspace;
 
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyRange;
@@ -23,7 +22,7 @@ import java.util.function.Supplier;
 
 /** The real store and watch hub in memory, owned by one thread, without a log: a keyspace of one for tests. */
 public final class StoreKeyspace implements Keyspace, AutoCloseable {
-    private volatile CompatibilityLevel level = CompatibilityLevel.NEWEST;
+
     private final ExecutorService owner = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "store-keyspace");
         thread.setDaemon(true);
@@ -154,15 +153,5 @@ public final class StoreKeyspace implements Keyspace, AutoCloseable {
     @Override
     public void close() {
         owner.shutdownNow();
-    }
-
-    /** Sets the level, which is the newest at first. */
-    public void setCompatibilityLevel(int number) {
-        level = new CompatibilityLevel(number);
-    }
-
-    @Override
-    public CompatibilityLevel compatibilityLevel() {
-        return level;
     }
 }

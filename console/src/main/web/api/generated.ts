@@ -1665,26 +1665,6 @@ export interface components {
             /** Format: int32 */
             newest: number;
         };
-        LevelPreview: {
-            /** Format: int32 */
-            level: number;
-            /** Format: int32 */
-            newest: number;
-            behaviors: components["schemas"]["LevelPreviewBehavior"][];
-        };
-        LevelPreviewBehavior: {
-            name: string;
-            /** Format: int32 */
-            level: number;
-            description: string;
-            affected: string[];
-            /** Format: int32 */
-            affectedCount: number;
-        };
-        LevelRequest: {
-            /** Format: int32 */
-            level?: number | null;
-        };
         LogLinesReceipt: {
             /** Format: int64 */
             accepted: number;
@@ -3346,9 +3326,6 @@ export type LeaseList = components['schemas']['LeaseList'];
 export type LeaseRenewal = components['schemas']['LeaseRenewal'];
 export type LeaseRequest = components['schemas']['LeaseRequest'];
 export type LevelInfo = components['schemas']['LevelInfo'];
-export type LevelPreview = components['schemas']['LevelPreview'];
-export type LevelPreviewBehavior = components['schemas']['LevelPreviewBehavior'];
-export type LevelRequest = components['schemas']['LevelRequest'];
 export type LogLinesReceipt = components['schemas']['LogLinesReceipt'];
 export type LogTemplateList = components['schemas']['LogTemplateList'];
 export type LogTemplateListEntry = components['schemas']['LogTemplateListEntry'];

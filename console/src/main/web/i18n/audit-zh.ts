@@ -50,6 +50,7 @@ const VERBS: Record<string, string> = {
   schedule: "定时",
   submit: "提交",
   level: "兼容级别",
+  migrate: "迁移数据",
   drain: "排空",
   undrain: "取消排空",
   rebalance: "重新均衡",

@@ -20,6 +20,7 @@ import dev.attune.autopilot.signals.SignalService;
 import dev.attune.autopilot.signals.SignalSettingsRoutes;
 import dev.attune.autopilot.tuning.TuningWiring;
 import dev.attune.autopilot.tuning.engine.LeaderSignals;
+import dev.attune.autopilot.upgrade.TuningMigration;
 import dev.attune.autopilot.verdicts.CanaryAnalyzer;
 import dev.attune.autopilot.verdicts.GuardHistoryCheck;
 import dev.attune.autopilot.verdicts.Guards;
@@ -75,7 +76,7 @@ final class AutopilotWiring implements Autopilot {
         this.reads = new KeyspaceClient(sources.keyspace());
         this.alerts = new AlertService(reads, clock);
         this.rolloutTimes = new RolloutTimes(host.steps());
-        this.guards = new Guards(reads::compatibilityLevel);
+        this.guards = new Guards();
         this.signals = new SignalNode(new SignalNode.Dependencies(
                 sources.keyspace(),
                 sources.directory(),
@@ -125,7 +126,6 @@ final class AutopilotWiring implements Autopilot {
                 prometheus,
                 alerts,
                 sources.instances(),
-                reads::compatibilityLevel,
                 new GuardHistoryCheck(signals, guards, rolloutTimes, clock));
     }
 
@@ -187,7 +187,7 @@ final class AutopilotWiring implements Autopilot {
 
             @Override
             public List<MigrationStep> listMigrationSteps() {
-                return List.of();
+                return List.of(new TuningMigration(tuning.services()));
             }
 
             @Override

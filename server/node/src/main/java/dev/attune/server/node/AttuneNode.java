@@ -1,6 +1,5 @@
 package dev.attune.server.node;
 
-import dev.attune.config.settings.CompatibilityLevel;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.ReplicatedLog;
@@ -426,7 +425,8 @@ public final class AttuneNode implements AutoCloseable {
                         access.limiter()::admit,
                         restoredClients,
                         core::findClientRefusal,
-                        caller -> streams.isOver(caller, clock.millis())));
+                        caller -> streams.isOver(caller, clock.millis()),
+                        problems.outdatedClients()));
         manual.mount(table);
         ServiceLoader.load(Routes.class, Routes.class.getClassLoader()).forEach(each -> each.mount(table));
         SettingsService settings = new SettingsService(new KeyspaceClient(core.keyspace()), audit);
@@ -435,7 +435,6 @@ public final class AttuneNode implements AutoCloseable {
                 streams,
                 () -> core.notCurrent().isEmpty(),
                 () -> ClusterView.of(core.cluster().status()),
-                this::readLevel,
                 core.threads().requests());
         Services shared = new Services(
                 access.tokens(),
@@ -480,10 +479,6 @@ public final class AttuneNode implements AutoCloseable {
                 GrpcStatus::of,
                 new KvService(keys).methods()));
         return keys;
-    }
-
-    private CompatibilityLevel readLevel() {
-        return core.keyspace().compatibilityLevel();
     }
 
     private ServerFrame.Hello hello() {

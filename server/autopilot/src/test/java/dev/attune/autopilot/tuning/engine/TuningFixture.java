@@ -24,11 +24,12 @@ import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
-import dev.attune.model.kv.Operation;
+import dev.attune.model.session.ClientFrame;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.Callers;
 import dev.attune.services.files.FileView;
 import dev.attune.services.instances.InstanceDirectory;
+import dev.attune.services.instances.ReportingInstances;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreKeyspace;
@@ -104,6 +105,7 @@ final class TuningFixture implements AutoCloseable {
     };
     final KeyspaceClient reads = new KeyspaceClient(keyspace);
     private final InstanceDirectory directory = InstanceDirectory.ofSingleNode(keyspace, clock);
+    final ReportingInstances reporting = new ReportingInstances(directory);
     final FileServices files = FileServices.create(
             keyspace,
             clock,
@@ -126,7 +128,7 @@ final class TuningFixture implements AutoCloseable {
     TuningFixture() {
         Audit audit = new Audit(clock);
 
-        rollouts = new SteppedRollouts(reads, audit, clock);
+        rollouts = new SteppedRollouts(reads, directory, audit, clock);
         RolloutNode.Dependencies node =
                 new RolloutNode.Dependencies(keyspace, Runnable::run, timer, () -> true, clock, MemoryBudget.ofHeap());
         PolicyCache cachedPolicies = files.policyCache();
@@ -295,21 +297,13 @@ final class TuningFixture implements AutoCloseable {
         return all.get(all.size() - 1);
     }
 
-    /** Instances that follow the file and say that they have, or refused, a release. */
+    /** Instances that follow the file and say that they have, or refused, a release. With 0, the first release is not acknowledged. */
     void instance(String id, long release, boolean applied) {
         InstanceSpec spec = InstanceSpec.of(id, "prod", "orders");
-        InstanceRecord record = new InstanceRecord(
-                InstanceRecord.Spec.of(spec),
-                "n1",
-                millis.get(),
-                List.of(),
-                Map.of(FILE.file(), new InstanceRecord.State(release, applied, applied ? "" : "too small")),
-                List.of(),
-                true,
-                Map.of(FILE.file(), release),
-                false);
-        Operation put = Operation.Put.of(InstanceRecord.key(spec, "c"), record.encode());
-        reads.run(new Operation.Txn(List.of(), List.of(put), List.of()));
+        if (release == 0) reporting.offer(spec, FILE.file(), 1);
+        else
+            reporting.report(
+                    spec, new ClientFrame.FileState(FILE.file(), release, applied, applied ? "" : "too small"));
     }
 
     @Override

@@ -23,6 +23,7 @@ public enum ApiHeader {
             false,
             "A problem that did not stop the write, such as an instance that did not respond."),
     CODED_WARNINGS(CodedWarning.HEADER, false, "A JSON array of warnings, each with a code and a message."),
+    WRITE("Attune-Write", false, "The number of the write, as in the history. Absent if nothing has changed."),
     DELIVERY("Attune-Delivery", false, "How many instances applied the write, if they voted on it."),
     VOTES("Attune-Votes", false, "How many instances accepted a checked write. 0 means that nobody checked it."),
     ROLLOUT("Attune-Rollout", false, "With status 202: ENV/NUMBER of the rollout that decides the write's outcome."),

@@ -22,6 +22,8 @@ public final class RequestWarnings {
 
     private final List<Entry> entries = new ArrayList<>();
 
+    private final List<Long> writes = new ArrayList<>(1);
+
     /** @param code null for a note */
     private record Entry(@Nullable WarningCode code, boolean ofDelivery, String message) {}
 
@@ -38,6 +40,20 @@ public final class RequestWarnings {
     /** Adds a note on what a committed write has reached or missed. Clients get all of these as their first note. */
     public static void addDeliveryNote(String message) {
         add(new Entry(null, true, message));
+    }
+
+    /** Notes the number of a write that the request has stored. No attempt can take that back. */
+    public static void addWrite(long number) {
+        RequestWarnings current = CURRENT.get();
+        if (current != null) current.putWrite(number);
+    }
+
+    private synchronized void putWrite(long number) {
+        if (writes.size() < PER_CODE_MAX) writes.add(number);
+    }
+
+    synchronized List<Long> listWrites() {
+        return List.copyOf(writes);
     }
 
     private static void add(Entry entry) {

@@ -18,6 +18,8 @@ final class WarningHeaders {
         if (reply.status() >= 400) return reply;
         List<CodedWarning> coded = warnings.list();
         Reply described = reply;
+        for (long each : warnings.listWrites())
+            described = described.header(ApiHeader.WRITE.fieldName(), Long.toString(each));
         if (withNotes) for (String each : warnings.listNotes()) described = addNote(described, each);
         // The API also promises this warning as a note.
         for (CodedWarning each : coded)

@@ -65,6 +65,7 @@ public final class ApiClient {
     private int endpoint;
     private String delivery = "";
     private OptionalLong votes = OptionalLong.empty();
+    private OptionalLong write = OptionalLong.empty();
     private boolean retries = true;
     private Consumer<CodedWarning> warnings = warning -> {};
 
@@ -263,12 +264,20 @@ public final class ApiClient {
 
     private HttpResponse<InputStream> awaitInstances(ApiRequest request, HttpResponse<InputStream> response) {
         if (request.method().equals("GET")) return response;
+        for (String each : response.headers().allValues("Attune-Write"))
+            messages.accept("stored as write " + SafeText.line(each));
+        write = response.headers().firstValueAsLong("Attune-Write");
         delivery = response.headers().firstValue("Attune-Delivery").orElse("");
         votes = response.headers().firstValueAsLong("Attune-Votes");
         response.headers()
                 .firstValue("Attune-Rollout")
                 .ifPresent(rollout -> delivery = RunningWrite.await(this, rollout, messages));
         return response;
+    }
+
+    /** Returns the arguments by which a rollout command names the rollout of this client's last request: by its write, if it stored one. */
+    public String nameRollout(String environment, Object rollout) {
+        return environment + " " + (write.isPresent() ? "--write " + write.getAsLong() : rollout);
     }
 
     /** Returns what the instances did with this client's last write, if they voted on it. */

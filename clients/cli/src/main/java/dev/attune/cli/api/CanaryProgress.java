@@ -58,7 +58,7 @@ final class CanaryProgress {
             stageNanos = System.nanoTime();
             reminders = 0;
             messages.accept((info.progress().stage() > 1 ? "second test: " : "") + "testing on the canary "
-                    + listCanaries() + " for about " + planned + " s (rollout " + info.number() + ")");
+                    + listCanaries() + " for about " + planned + " s");
         }
         long due = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - stageNanos) / REMINDER_SECONDS;
         if (due == reminders) return;

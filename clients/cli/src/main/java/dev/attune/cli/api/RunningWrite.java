@@ -25,7 +25,7 @@ final class RunningWrite {
         String environment = address.substring(0, address.lastIndexOf('/'));
         String number = address.substring(environment.length() + 1);
         ApiPath path = ApiPath.environment(environment).resolve("rollouts", number);
-        String watch = "attune rollout watch " + environment + " " + number;
+        String watch = "attune rollout watch " + client.nameRollout(environment, number);
         Thread onInterrupt = new Thread(() -> messages.accept("The write goes on. To follow it, run: " + watch));
         Runtime.getRuntime().addShutdownHook(onInterrupt);
         RolloutResponse rollout;

@@ -5,9 +5,11 @@ import dev.attune.config.record.Digits;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,7 @@ public record AuditRecord(
     // Before format 5, a record leaves this folder when it is appended to the chain.
     private static final String FOLDER = "audit/waiting/";
     private static final int FOLDER_BYTES = SystemKeys.of(FOLDER).size();
+    private static final KeyRange ALL = KeyRange.prefix(SystemKeys.of(FOLDER));
     private static final int TIME_DIGITS = 15;
     // No string can contain these, because JSON escapes its quotes. The write is the last field.
     private static final byte[] WRITE_FIELD = toBytes(",'write':");
@@ -95,6 +98,14 @@ public record AuditRecord(
         System.arraycopy(field, 0, json, head + WRITE_FIELD.length, field.length);
         json[json.length - 1] = '}';
         return Bytes.wrap(json);
+    }
+
+    /** Returns whether these operations store the record of a write, without decoding it. */
+    public static boolean recordsWrite(List<Operation> operations) {
+        for (Operation each : operations)
+            if (each instanceof Operation.Put put && ALL.contains(put.key()) && find(put.value(), WRITE_FIELD, 0) >= 0)
+                return true;
+        return false;
     }
 
     /** Returns whether an encoded record has a write whose outcome no instance decides, without decoding it. */

@@ -1,7 +1,10 @@
 package dev.attune.services.keyspace;
 
+import dev.attune.config.audit.AuditRecord;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
+import dev.attune.model.kv.OperationResult;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.store.Command;
 import dev.attune.store.CommandCheck;
@@ -11,6 +14,9 @@ import java.security.SecureRandom;
 
 /** Writes a transaction of a service as one command, or as a {@link StagedTxn} if it exceeds one. Thread-safe; blocks. */
 public final class TxnWriter {
+    /** The revisions of a dry run follow this one. It is above every real revision, because caches identify a value by its key and revision. */
+    public static final long DRY_RUN_REVISION = Long.MAX_VALUE / 2;
+
     private static final int COMMAND_BYTES = 4 << 20;
     private static final int OVERHEAD_BYTES = 16;
     private static final long STAGING_MILLIS = 300_000;
@@ -37,7 +43,17 @@ public final class TxnWriter {
                 && Math.max(txn.compares().size(), txn.then().size()) <= CommandCheck.TXN_OPERATIONS_MAX;
     }
 
+    /** Every write passes here, so this is where its request learns its number. */
     static CommandResult write(Keyspace keyspace, Operation.Txn txn) {
+        CommandResult result = submit(keyspace, txn);
+        if (result.result() instanceof OperationResult.Txn done
+                && done.succeeded()
+                && result.revision() < DRY_RUN_REVISION
+                && AuditRecord.recordsWrite(txn.then())) RequestWarnings.addWrite(result.revision());
+        return result;
+    }
+
+    private static CommandResult submit(Keyspace keyspace, Operation.Txn txn) {
         // No single value may exceed a command, so the keyspace refuses such a transaction.
         if (fitsOneCommand(txn) || txn.then().stream().anyMatch(each -> sizeOf(each) > COMMAND_BYTES))
             return Futures.await(keyspace.write(new Command.Mutate(null, txn)));

@@ -34,9 +34,10 @@ public record DeliveryStatus(@Nullable Integer votes, String summary, @Nullable 
      */
     public record Open(RolloutId rollout, LongFunction<DeliveryStatus> end) {}
 
-    /** Declares the headers that {@link #addTo} sets, and that of the notes. */
+    /** Declares the headers that {@link #addTo} sets, and those of the notes and the write's number. */
     public static Route declareOn(Route route) {
-        return route.headers(ApiHeader.DELIVERY, ApiHeader.VOTES, ApiHeader.ROLLOUT, ApiHeader.WARNING);
+        return route.headers(
+                ApiHeader.WRITE, ApiHeader.DELIVERY, ApiHeader.VOTES, ApiHeader.ROLLOUT, ApiHeader.WARNING);
     }
 
     /** Returns the final status of a write with these reports, and notes the instances that did not respond. */

@@ -55,7 +55,7 @@ public final class RolloutRoutes implements Routes {
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .query("wait", "answer when it has ended, at the latest after so many seconds, at most 30")
                 .accepts(StartRolloutRequest.class)
-                .headers(ApiHeader.WARNING)
+                .headers(ApiHeader.WRITE, ApiHeader.WARNING)
                 .returns(201, RolloutResponse.class)
                 .summary("Writes releases and rolls them out to the instances."));
         table.add(Route.get(ALL, Permission.READ, "listRollouts", this::list)

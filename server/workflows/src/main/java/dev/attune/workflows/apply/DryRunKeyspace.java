@@ -12,6 +12,7 @@ import dev.attune.model.kv.OperationResult;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.TxnWriter;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.store.Command;
 import dev.attune.store.CommandResult;
@@ -35,8 +36,7 @@ final class DryRunKeyspace implements Keyspace {
     private final NavigableMap<Bytes, KeyValue> written = new TreeMap<>();
     private final List<KeyRange> deleted = new ArrayList<>();
     private final DerivedMemoryLimit memory = ExpansionLimit.forStoredFiles(NodeLimits.parsing());
-    // Above every real revision, because caches identify a value by its key and revision.
-    private long revision = Long.MAX_VALUE / 2;
+    private long revision = TxnWriter.DRY_RUN_REVISION;
 
     /** @param level how recent all reads of the store must be */
     DryRunKeyspace(Keyspace store, ReadLevel level) {

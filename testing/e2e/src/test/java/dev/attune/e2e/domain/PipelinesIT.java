@@ -215,6 +215,6 @@ final class PipelinesIT {
         assertThat(job.get(2, TimeUnit.MINUTES)).as(output.toString(UTF_8)).isEqualTo(7);
         assertThat(output.toString(UTF_8))
                 .contains("expired at", "The outcome is open")
-                .containsPattern("attune rollout watch prod \\d+");
+                .containsPattern("attune rollout watch prod (--write )?\\d+");
     }
 }

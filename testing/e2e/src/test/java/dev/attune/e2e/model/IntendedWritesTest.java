@@ -4,26 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.api.rollouts.StageAssessment;
-import dev.attune.cli.api.ApiClient;
-import dev.attune.cli.command.CommandTree;
-import dev.attune.cli.command.support.CommandContext;
-import dev.attune.cli.command.support.GlobalOptions;
-import dev.attune.cli.output.Terminal;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.workflows.history.HistoryQuery;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -396,29 +386,6 @@ class IntendedWritesTest {
     }
 
     private Response run(String caller, String command) {
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        PrintStream stream = new PrintStream(output, true, StandardCharsets.UTF_8);
-        GlobalOptions options = new GlobalOptions();
-        var context = new CommandContext(
-                options,
-                new Terminal(InputStream.nullInputStream(), stream, stream, false),
-                Map.of(
-                        "ATTUNE_ENDPOINTS",
-                        "http://node.invalid",
-                        "ATTUNE_TOKEN",
-                        "unused",
-                        "HOME",
-                        directory.toString()),
-                directory,
-                (connection, messages) -> new ApiClient(connection, messages, new NodeTransport(node, caller)));
-        String[] arguments = command.split(" ", -1);
-        int exit = CommandTree.createFor(arguments, context, options)
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .setExecutionExceptionHandler((failure, line, parsed) -> {
-                    stream.println(failure.getMessage());
-                    return 1;
-                })
-                .execute(arguments);
-        return new Response(exit == 0, output.toString(StandardCharsets.UTF_8));
+        return NodeTransport.runCommand(node, directory, caller, command);
     }
 }

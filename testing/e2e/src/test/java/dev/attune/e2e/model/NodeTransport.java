@@ -1,15 +1,24 @@
 package dev.attune.e2e.model;
 
 import dev.attune.cli.api.ApiClient;
+import dev.attune.cli.command.CommandTree;
+import dev.attune.cli.command.support.CommandContext;
+import dev.attune.cli.command.support.GlobalOptions;
+import dev.attune.cli.output.Terminal;
 import dev.attune.http.DirectCaller;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Flow;
 import javax.net.ssl.SSLSession;
@@ -82,5 +91,33 @@ record NodeTransport(InMemoryNode node, String caller) implements ApiClient.Tran
         public Optional<SSLSession> sslSession() {
             return Optional.empty();
         }
+    }
+
+    /** Runs a command of the CLI against a node, and returns all that it prints. */
+    static Response runCommand(InMemoryNode node, Path directory, String caller, String command) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream stream = new PrintStream(output, true, StandardCharsets.UTF_8);
+        GlobalOptions options = new GlobalOptions();
+        var context = new CommandContext(
+                options,
+                new Terminal(InputStream.nullInputStream(), stream, stream, false),
+                Map.of(
+                        "ATTUNE_ENDPOINTS",
+                        "http://node.invalid",
+                        "ATTUNE_TOKEN",
+                        "unused",
+                        "HOME",
+                        directory.toString()),
+                directory,
+                (connection, messages) -> new ApiClient(connection, messages, new NodeTransport(node, caller)));
+        String[] arguments = command.split(" ", -1);
+        int exit = CommandTree.createFor(arguments, context, options)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setExecutionExceptionHandler((failure, line, parsed) -> {
+                    stream.println(failure.getMessage());
+                    return 1;
+                })
+                .execute(arguments);
+        return new Response(exit == 0, output.toString(StandardCharsets.UTF_8));
     }
 }

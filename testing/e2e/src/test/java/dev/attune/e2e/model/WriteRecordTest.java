@@ -11,6 +11,8 @@ import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord.Judgement;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the fields that record what happened to a write, in its rollout and in the history. */
 @Tag("full")
@@ -28,10 +32,12 @@ class WriteRecordTest {
     private static final String SHOP = "/apps/shop/files/app.yaml";
     private static final String MAIL = "/apps/mail/files/app.properties";
 
+    private final Path directory;
     private final SequenceRunner runner;
     private InMemoryNode node;
 
     WriteRecordTest(@TempDir Path directory) throws Exception {
+        this.directory = directory;
         runner = new SequenceRunner(directory);
         node = runner.createProtectingNode();
     }
@@ -146,6 +152,80 @@ class WriteRecordTest {
         assertThat(readRollout().info().progress().reason())
                 .isEqualTo("errors. If the effect is intended, run: attune repeat prod --write "
                         + readRollout().write() + " --intended");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "set prod/shop/app.yaml status 503",
+                "set prod/shop/app.yaml status 503 --strategy immediate",
+                "unset prod/shop/app.yaml status",
+                "put prod/shop/app.yaml -f source/shop/default/app.yaml",
+                "file delete prod/shop/app.yaml",
+                "canary set prod/shop/app.yaml beta --label name=shop-beta -f source/shop/default/app.yaml",
+                "release prod --set shop/app.yaml:status=503 --strategy immediate",
+                "rollback prod/mail/app.properties -y",
+                "apply prod source"
+            })
+    void everyCommandThatWrites_printsTheNumberOfItsWrite(String command) throws IOException {
+        Files.writeString(
+                Files.createDirectories(directory.resolve("source/shop/default"))
+                        .resolve("app.yaml"),
+                "status: 503\n");
+        send("PUT", MAIL + "?strategy=immediate", "page=20");
+        Response response = run(command);
+
+        assertThat(response.succeeded()).as(response.text()).isTrue();
+        assertThat(response.text().lines().filter(each -> each.startsWith("stored as")))
+                .containsExactly("stored as write "
+                        + get("/history", HistoryPage.class).writes().get(0).revision());
+    }
+
+    @Test
+    void commandThatChangesNothing_printsNoNumber() throws IOException {
+        Files.writeString(
+                Files.createDirectories(directory.resolve("source/shop/default"))
+                        .resolve("app.yaml"),
+                "status: 503\n");
+
+        for (String command : List.of("set prod/shop/app.yaml status 200", "apply prod source --dry-run")) {
+            Response response = run(command);
+            assertThat(response.succeeded()).as(response.text()).isTrue();
+            assertThat(response.text()).doesNotContain("stored as");
+        }
+    }
+
+    @Test
+    void commandsThatReferToAWrite_acceptItsNumber() {
+        send("PUT", SHOP, "status: 503");
+        String write = " prod --write " + readRollout().write();
+
+        assertThat(run("rollout show" + write).text()).contains("rollout 1", "test 1 on shop/", ": running");
+        assertThat(run("rollout abort" + write).succeeded()).isTrue();
+        assertThat(run("rollout watch" + write).text()).contains("rolled back");
+        assertThat(run("history" + write).text()).contains("stopped by ann").doesNotContain("mail/");
+
+        send("PUT", SHOP, "status: 201");
+        write = " prod --write " + get("/rollouts/2", RolloutResponse.class).write();
+        assertThat(run("rollout advance" + write).succeeded()).isTrue();
+        assertThat(run("history" + write).text()).contains("released", ": not judged");
+        assertThat(run("rollback" + write + " -y").succeeded()).isTrue();
+        assertThat(run("history" + write).text()).contains("undone by ann");
+    }
+
+    @Test
+    void numberOfNoWrite_neverSelectsAnother() {
+        send("PUT", SHOP, "status: 503");
+
+        assertThat(run("rollout abort prod --write " + (readRollout().write() + 1))
+                        .text())
+                .contains("has no write");
+        assertThat(run("rollout abort prod").text()).contains("exactly one of");
+        assertThat(listOutcomes()).containsExactly("1 running");
+    }
+
+    private Response run(String command) {
+        return NodeTransport.runCommand(node, directory, "ann", command);
     }
 
     private void fail(String why, String application, boolean mayBeIntended) {

@@ -10,6 +10,7 @@ import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.command.support.TimeFormatter;
+import dev.attune.cli.command.support.WriteLookup;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
 import dev.attune.model.config.Coordinate;
@@ -78,10 +79,15 @@ public final class HistoryCommand extends BaseCommand {
                             + " selects. Exits with code 0 for no harm seen, 11 for worse and 12 for not judged.")
     boolean waits;
 
+    @Option(names = "--write", paramLabel = "N", description = "Show only the write with this number.")
+    @Nullable Long write;
+
     @Override
     public Integer call() throws InterruptedException {
         String[] names = address.split("/", 3);
-        if (names.length == 3 && since == null && key.isEmpty() && !waits) return listReleases();
+        if (names.length == 3 && since == null && key.isEmpty() && !waits && write == null) return listReleases();
+        if (write != null && (since != null || limit != null))
+            throw new IllegalArgumentException("--write takes neither --since nor --limit");
         if (cluster != null)
             throw new IllegalArgumentException(
                     "--overlay applies only to the releases of a file. Writes are shown for all overlays.");
@@ -96,15 +102,16 @@ public final class HistoryCommand extends BaseCommand {
                         names.length == 3 ? FileAddress.parse(address, null).file() : null)
                 .queryUnlessEmpty("key", key)
                 .query("since", start);
-        HistoryPage found =
-                readWrites(path, Objects.requireNonNullElse(limit, start == null ? LIMIT : Integer.MAX_VALUE));
+        HistoryPage found = write != null
+                ? WriteLookup.find(context.client(), path, write)
+                : readWrites(path, Objects.requireNonNullElse(limit, start == null ? LIMIT : Integer.MAX_VALUE));
         HistoryPage history = waits ? awaitResults(path, found) : found;
         if (history.writes().isEmpty()) context.markNothingFound();
         String period =
                 start == null ? " (times in " + ZoneId.systemDefault() + ")" : " since " + times.describe(start);
         context.answer(CliJson.tree(history), () -> HistoryText.format(address + period, history));
         HistoryText.listGaps(history).forEach(context.terminal()::say);
-        if (!context.json() && !history.writes().isEmpty())
+        if (!context.json() && write == null && !history.writes().isEmpty())
             context.terminal().say("To undo one write, run: attune rollback " + names[0] + " --write N");
         if (!waits) return 0;
         if (history.writes().stream().anyMatch(each -> each.bake() == null))
@@ -115,8 +122,9 @@ public final class HistoryCommand extends BaseCommand {
     }
 
     private HistoryPage awaitResults(ApiPath path, HistoryPage found) throws InterruptedException {
-        List<HistoryPage.Write> selected =
-                since == null && limit == null ? BakeWait.selectRecent(found.writes()) : found.writes();
+        List<HistoryPage.Write> selected = since == null && limit == null && write == null
+                ? BakeWait.selectRecent(found.writes())
+                : found.writes();
         if (selected.isEmpty()) return found;
         // Later writes do not push these out of the page.
         ApiPath same = path.query("before", selected.get(0).revision() + 1)

@@ -5,6 +5,7 @@ import dev.attune.api.apply.DriftResponse;
 import dev.attune.api.files.DiffResponse;
 import dev.attune.api.overview.BakeInfo;
 import dev.attune.api.overview.HistoryPage;
+import dev.attune.cli.command.support.CourseText;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.SafeText;
 import dev.attune.config.record.Excerpts;
@@ -74,6 +75,7 @@ final class HistoryText {
                 .forEach(each -> lines.add("  " + TimeFormatter.localizeMessage(each)));
         if (result.importers() != null)
             lines.add("  imported by " + describeImporters(result.importers(), result.moreImporters() != null));
+        lines.addAll(CourseText.describe(write.course()));
         if (result.delivery() != null) lines.add("  " + result.delivery());
         if (result.reason() != null) lines.add("  " + result.reason());
         lines.addAll(describeBake(ApiValues.orEmpty(write.bake())));

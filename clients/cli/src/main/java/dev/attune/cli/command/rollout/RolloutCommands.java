@@ -10,9 +10,12 @@ import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.BaseCommand;
+import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
+import dev.attune.cli.command.support.CourseText;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.TimeFormatter;
+import dev.attune.cli.command.support.WriteLookup;
 import dev.attune.cli.output.Table;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -54,11 +57,17 @@ public final class RolloutCommands {
         @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
         String environment = "";
 
-        @Parameters(index = "1", paramLabel = "NUMBER", description = "The number of the rollout.")
-        long number;
+        @Parameters(index = "1", arity = "0..1", paramLabel = "NUMBER", description = "The number of the rollout.")
+        @Nullable Long number;
 
-        ApiPath path() {
-            return RolloutCommands.path(environment).resolve(number);
+        @Option(names = "--write", paramLabel = "N", description = "Instead of NUMBER: the number of its write.")
+        @Nullable Long write;
+
+        ApiPath findPath(CommandContext context) {
+            if (number != null && write == null) return path(environment).resolve(number);
+            if (number != null || write == null)
+                throw new IllegalArgumentException("give exactly one of NUMBER and --write");
+            return path(environment).resolve(WriteLookup.findRollout(context.client(), environment, write));
         }
     }
 
@@ -101,12 +110,12 @@ public final class RolloutCommands {
 
         @Override
         public Integer call() {
-            var rollout = context.client().get(which.path(), RolloutResponse.class);
+            ApiPath path = which.findPath(context);
+            var rollout = context.client().get(path, RolloutResponse.class);
 
             var instances = context.client()
                     .get(
-                            which.path()
-                                    .resolve("instances")
+                            path.resolve("instances")
                                     .query("state", state == null ? null : ApiWords.parseInstanceState(state)),
                             RolloutInstanceList.class);
             ObjectNode both = rollout.json().deepCopy();
@@ -132,6 +141,10 @@ public final class RolloutCommands {
                         .append(" -> ")
                         .append(each.after())
                         .append('\n');
+            if (rollout.write() != null)
+                text.append("  write ").append(rollout.write()).append('\n');
+            for (String each : CourseText.describe(rollout.course()))
+                text.append(each).append('\n');
             for (String each : RolloutView.describeChecks(rollout))
                 text.append(each).append('\n');
             Table table = Table.of("INSTANCE", "STATE", "TIME", "REASON");
@@ -158,7 +171,7 @@ public final class RolloutCommands {
 
         @Override
         public Integer call() throws InterruptedException {
-            return new RolloutView(context, which.path(), true).follow(context.client());
+            return new RolloutView(context, which.findPath(context), true).follow(context.client());
         }
     }
 
@@ -177,7 +190,7 @@ public final class RolloutCommands {
 
         @Override
         public Integer call() {
-            ApiPath path = which.path().resolve(word).queryUnlessEmpty("message", message.text());
+            ApiPath path = which.findPath(context).resolve(word).queryUnlessEmpty("message", message.text());
             var response = context.client().call(ApiRequest.of("POST", path), RolloutResponse.class);
             context.answer(response, RolloutView::line);
             return 0;

@@ -219,8 +219,8 @@ final class RolloutOptions {
         }
         context.answer(
                 started.json(),
-                () -> "rollout " + number + " started; to follow it: attune rollout watch " + environment + " "
-                        + number);
+                () -> "rollout " + number + " started; to follow it: attune rollout watch "
+                        + client.nameRollout(environment, number));
         return 0;
     }
 

@@ -89,7 +89,7 @@ public final class RollbackRunner {
         context.answer(
                 done.json(),
                 () -> "aborting rollout " + rollout + ". To follow it, run: attune rollout watch " + environment + " "
-                        + rollout);
+                        + (plan.write() == null ? rollout : "--write " + plan.write()));
         return 0;
     }
 

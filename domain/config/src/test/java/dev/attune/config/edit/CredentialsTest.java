@@ -1,0 +1,165 @@
+package dev.attune.config.edit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.attune.config.format.Document;
+import dev.attune.config.format.SecretSyntax;
+import dev.attune.model.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class CredentialsTest {
+    private static final long SEED = Long.getLong("attune.seed", 1);
+    private static final String PEM = "-----BEGIN RSA PRIVATE KEY-----\nAAAA\n-----END RSA PRIVATE KEY-----\n";
+
+    private final Random random = new Random(SEED);
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "spring.datasource.password=root",
+                "DB_PASSWORD=123456",
+                "spring.mail.password=abcd efgh ijkl mnop",
+                "users[0].pwd=x",
+                "oauth.clientSecret=/k3Jd8s0Qm2Lx9Vb7Tn4",
+                "jwt.secret=a long phrase",
+                "minio.secret-key=minioadmin",
+                "maps.api-key=demo",
+                "bot.token=12345:abc",
+                "maps.key=3f9a1c7e5b2d4f60",
+                "jwt.secret.refresh=3f9a1c7e5b2d4f60",
+                "tls=" + PEM,
+                "url=mongodb://ann:pw@db/orders",
+                "url=redis://:pw@cache:6379",
+                "url=jdbc:postgresql://db/orders?user=ann&password=pw",
+                "sasl.jaas.config=PlainLoginModule required username=\"a\" password=\"b\";",
+                "headers.x=Bearer 3f9a1c7e5b2d4f603f9a1c7e"
+            })
+    void credential_matches(String line) {
+        assertThat(matches(line)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "password=",
+                "password=${DB_PASSWORD}",
+                "password=${DB_PASSWORD:root}",
+                "password=@db.password@",
+                "password={cipher}3f9a1c7e5b2d4f60",
+                "password=ENC(3f9a1c7e5b2d4f60)",
+                "password={secret}x",
+                "password=" + SecretSyntax.MASK,
+                "password.min-length=8",
+                "password=/run/secrets/db",
+                "private-key=classpath:app.key",
+                "mail.reset-password=reset-template",
+                "show-password=true",
+                "login.password=Password",
+                "errors.password=Enter your password",
+                "login.password=密码",
+                "logging.level.com.example.token=DEBUG",
+                "jwt.access-token=30m",
+                "jwt.token=Authorization",
+                "token-uri=https://example.com/token",
+                "routing-key=orders.created.v1",
+                "rsa.public-key=3f9a1c7e5b2d4f60",
+                "client-id=3f9a1c7e5b2d4f60",
+                "bypass=all",
+                "url=https://example.com:8443/a@b",
+                "link=https://example.com/reset?token=",
+                "link=https://example.com/reset?token={token}"
+            })
+    void otherValue_doesNotMatch(String line) {
+        assertThat(matches(line)).isFalse();
+    }
+
+    @Test
+    void anySpellingOfAKey_givesTheSameAnswer() {
+        List<String> words = List.of("db", "api", "key", "secret", "password", "token", "reset", "length", "id");
+        for (int i = 0; i < 2000; i++) {
+            List<String> key = random.ints(1 + random.nextInt(4), 0, words.size())
+                    .mapToObj(words::get)
+                    .toList();
+            String value = List.of("8", "word", "3f9a1c7e5b2d4f60").get(random.nextInt(3));
+            String camel = key.stream()
+                    .map(each -> each.substring(0, 1).toUpperCase(Locale.ROOT) + each.substring(1))
+                    .collect(Collectors.joining());
+
+            assertThat(List.of(String.join("-", key), String.join("_", key).toUpperCase(Locale.ROOT), camel))
+                    .as("seed %d, %s", SEED, value)
+                    .allMatch(each -> CredentialRule.matches(each, value)
+                            == CredentialRule.matches(String.join(".", key), value));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a.properties", "a.yaml", "a.json", "a.toml"})
+    void anyPassword_isEncryptedAsItIs_andNothingElse(String file) {
+        String start =
+                file.endsWith("json") ? "{\"user\": \"ann\"}" : file.endsWith("yaml") ? "user: ann" : "user=\"ann\"";
+        String alphabet = "aZ09 #:=\"'\\!&,é";
+        for (int i = 0; i < 200; i++) {
+            String password = random.ints(1 + random.nextInt(12), 0, alphabet.length())
+                    .mapToObj(at -> alphabet.substring(at, at + 1))
+                    .collect(Collectors.joining("", "p", "w"));
+            Document content = KeyEdits.apply(read(file, start), KeyEdit.set("password", password));
+            List<String> encrypted = new ArrayList<>();
+
+            Document stored =
+                    SecretMarks.encrypt(file, Credentials.find(content).mark(), plaintext -> {
+                        encrypted.add(plaintext);
+                        return "{sealed:1.k.app~AA}";
+                    });
+
+            assertThat(encrypted).as("seed %d", SEED).containsOnly(password);
+            assertThat(stored.values()).contains(content.values().get(0));
+            assertThat(Credentials.find(stored).keys()).isEmpty();
+        }
+    }
+
+    @Test
+    void plainText_hasCredentialsInAssignments_orIsOne() {
+        assertThat(mark(".env", "USER=ann\r\nexport DB_PASSWORD=\"a$b\"\r\nTOKEN=\"\"\r\nPWD= # none\r\n"))
+                .isEqualTo("USER=ann\r\nexport DB_PASSWORD={secret}\"a$b\"\r\nTOKEN=\"\"\r\nPWD= # none\r\n");
+        assertThat(mark("tls.key", PEM)).isEqualTo("{secret}\n" + PEM);
+    }
+
+    @Test
+    void comment_exemptsOnlyItsKey() {
+        assertThat(mark("a.properties", "# attune:plaintext maps.api-key\nmaps.api-key=a\nmail.api-key=b\n"))
+                .endsWith("maps.api-key=a\nmail.api-key={secret}b\n");
+    }
+
+    /** A quadratic rule would need hours. */
+    @ParameterizedTest
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @ValueSource(strings = {"a", "1", "://a:", ":thin:a", "-D", " password=", "-----BEGIN ", "aB", "<", "/", "Aa"})
+    void hugeKeyAndValue_takeLinearTime(String piece) {
+        String huge = piece.repeat(500_000 / piece.length());
+
+        assertThat(CredentialRule.matches(huge + ".size", "x@=" + huge.replace("password", "passport")))
+                .isFalse();
+        assertThat(CredentialRule.matches(huge + ".password", "x@=" + huge)).isTrue();
+    }
+
+    private static boolean matches(String line) {
+        String[] pair = line.split("=", 2);
+        return CredentialRule.matches(pair[0], pair[1]);
+    }
+
+    private static String mark(String file, String text) {
+        return Credentials.find(read(file, text)).mark().toUtf8();
+    }
+
+    private static Document read(String file, String text) {
+        return Document.read(file, Bytes.utf8(text));
+    }
+}

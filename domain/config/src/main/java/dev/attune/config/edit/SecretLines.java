@@ -1,19 +1,25 @@
 package dev.attune.config.edit;
 
+import dev.attune.config.format.SecretSyntax;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The lines of a file without keys. A secret there is identified by the text before it, such as {@code PASSWORD=}. */
 final class SecretLines {
     private static final Pattern SECRET = Pattern.compile("\\{secret}|\\{sealed:");
     private static final Pattern DECORATION = Pattern.compile("[\\s\"']++");
+
+    private static final Pattern LINE = Pattern.compile("[^\\r\\n]++");
+    private static final Pattern PREFIX_END = Pattern.compile("[=:>]\\s*+|\\s++");
 
     private final Map<String, List<String>> secretsByPrefix = new LinkedHashMap<>();
     private final List<String> plainLines = new ArrayList<>();
@@ -42,6 +48,31 @@ final class SecretLines {
                 .filter(prefix -> !prefix.isEmpty() && other.countPlain(prefix) > countPlain(prefix))
                 .map(SecretLines::toName)
                 .toList();
+    }
+
+    /** Returns another text with a mark in each plaintext line that stands for one of these secrets. */
+    String mark(String text) {
+        SecretLines other = new SecretLines(text);
+        Set<String> prefixes =
+                findLost(other).filter(prefix -> !prefix.isEmpty()).collect(Collectors.toSet());
+        if (prefixes.isEmpty()) return text;
+        int lengthMax = prefixes.stream().mapToInt(String::length).max().orElse(0);
+        return LINE.matcher(text)
+                .replaceAll(line -> Matcher.quoteReplacement(markLine(line.group(), prefixes, lengthMax)));
+    }
+
+    private String markLine(String line, Set<String> prefixes, int lengthMax) {
+        if (Collections.binarySearch(plainLines, normalize(line)) >= 0) return line;
+        Matcher words = PREFIX_END.matcher(line);
+        while (words.find()) {
+            String prefix = normalize(line.substring(0, words.end()));
+            if (prefix.length() > lengthMax) break;
+            String value = line.substring(words.end());
+            if (prefixes.contains(prefix)
+                    && SecretSyntax.isLiteral(value)
+                    && !SECRET.matcher(line).find()) return line.substring(0, words.end()) + SecretSyntax.MARK + value;
+        }
+        return line;
     }
 
     /** Returns the names of the secrets that the other lines lack. */

@@ -6,6 +6,7 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
+import dev.attune.config.format.KeyPatterns;
 import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.format.TextPosition;
@@ -134,8 +135,28 @@ public final class SecretMarks {
         return marked ? encryptValues(file, format, decoded, encrypt, limits) : document;
     }
 
+    /**
+     * Returns the edit of a secret under the name that the file has for it, if Spring takes both for the same key. Other keys keep their
+     * spelling, because to other readers, and in a map, they can differ.
+     */
+    public static KeyEdit respell(Document file, KeyEdit edit) {
+        String value = edit.value();
+        boolean marked = value != null && isSecret(value);
+        if ((!marked && !SecretSyntax.mayHaveEncrypted(file.bytes()))
+                || KeyEdits.get(file, edit.key(), edit.profile()).isPresent()) return edit;
+        String relaxed = KeyPatterns.relax(edit.key());
+        return NamedValue.list(file).stream()
+                .filter(each -> (marked || each.isSecret())
+                        && KeyPatterns.relax(each.key()).equals(relaxed))
+                .filter(each -> !each.key().equals(edit.key()))
+                .findFirst()
+                .map(each -> new KeyEdit(each.key(), value, edit.type(), edit.profile()))
+                .orElse(edit);
+    }
+
     /** Applies an edit, and marks the new value when the value that it replaces or overrides is a secret. */
-    public static Document applyKeepingSecret(Document file, KeyEdit edit) {
+    public static Document applyKeepingSecret(Document file, KeyEdit given) {
+        KeyEdit edit = respell(file, given);
         String value = edit.value();
         if (value == null || isSecret(value)) return KeyEdits.apply(file, edit);
         boolean secretElements = value.startsWith("[")
@@ -190,6 +211,22 @@ public final class SecretMarks {
                     "not valid " + format + " (details are omitted, because the file has secrets)");
         }
         return KeyEdits.mapped(replacement, new SecretPositions(replaced.get(), replacement)::mark);
+    }
+
+    /** Returns an earlier content with a mark before each value that is a secret in {@code current}. Unlike a replacement, it is never refused. */
+    public static Bytes restoreKeepingSecrets(Document current, Document earlier) {
+        if (SecretSyntax.isEncryptedFile(TextFile.shown(current.bytes())))
+            return markWholeFile(earlier.bytes(), earlier.format() == Format.BINARY);
+        if (earlier.format() == Format.BINARY) return earlier.bytes();
+        if (earlier.keys() == null)
+            return Documents.read(earlier.bytes()).encoded(new SecretLines(current.text()).mark(earlier.text()));
+        try {
+            return KeyEdits.mapped(earlier, new SecretPositions(current, earlier)::mark);
+        } catch (AttuneException e) {
+            // The earlier value was a placeholder.
+            if (e.code() != ErrorCode.FAILED_PRECONDITION) throw e;
+            return earlier.bytes();
+        }
     }
 
     /** Without keys, the end of a value is unknown, so the author must set the marks. */

@@ -21,6 +21,9 @@ public final class SecretSyntax {
     public static final Pattern ENCRYPTED =
             Pattern.compile("\\{sealed:1\\.([A-Za-z0-9-]+)\\.([A-Za-z0-9._:-]+)~([A-Za-z0-9_-]+)}");
 
+    private static final Pattern NOT_LITERAL =
+            Pattern.compile("\\{secret}|\\{sealed:|\\$\\{[\\w./#@\\[\\]-]++[:}]|\\{\\{[^{}]*+}}");
+
     // Two IVs, two tags and the data key, in Base64.
     private static final int EMPTY_CIPHERTEXT_LENGTH = 118;
 
@@ -33,6 +36,24 @@ public final class SecretSyntax {
                         .matcher(text)
                         .results()
                         .anyMatch(each -> each.group(3).length() == EMPTY_CIPHERTEXT_LENGTH);
+    }
+
+    /** Returns whether a value is plaintext that can be encrypted: it is not empty, and has no placeholder or template expression. */
+    public static boolean isLiteral(String value) {
+        return !value.isEmpty()
+                && (value.indexOf('{') < 0 || !NOT_LITERAL.matcher(value).find());
+    }
+
+    /** Returns the size of a value in UTF-8 after its decryption. The lengths of the ciphertexts show that, so it needs no key. */
+    public static int measure(String value) {
+        return Bytes.utf8(value).size()
+                + ENCRYPTED
+                        .matcher(value)
+                        .results()
+                        .mapToInt(each -> each.group(3).length() * 3 / 4
+                                - EMPTY_CIPHERTEXT_LENGTH * 3 / 4
+                                - each.group().length())
+                        .sum();
     }
 
     /** Returns the encrypted values in a text. */

@@ -17,6 +17,7 @@ import dev.attune.services.changes.ChangeService.Text;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.EditResolver;
+import dev.attune.services.pipeline.SecretOptions;
 import dev.attune.services.secrets.CopiedSecrets;
 import dev.attune.services.secrets.GrantedPermissions;
 import java.util.ArrayList;
@@ -54,7 +55,12 @@ record ChangeEncryptor(KeyspaceClient reads, EditResolver resolver) {
                 found.map(each -> FileSettings.decode(each.value())).orElse(FileSettings.NONE);
         SettingsEdit edited = given.edit().settings();
         Format format = (edited == null ? stored : edited.after()).formatOf(file.file());
-        Document content = resolver.encryptSecrets(file, format, given.text(), given.plaintext(), level);
+        Document content = resolver.encryptSecrets(
+                file,
+                format,
+                given.text(),
+                new SecretOptions(given.plaintext(), caller.rights().allows(Verb.READ_SECRET, file)),
+                level);
         Text encrypted = given.withContent(content);
         CopiedSecrets.find(
                         new GrantedPermissions(caller.rights()),

@@ -7,6 +7,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.config.resolve.FileName;
+import dev.attune.config.resolve.Imports;
 import dev.attune.config.resolve.Layer;
 import dev.attune.config.resolve.ReferenceResolver;
 import dev.attune.config.resolve.References;
@@ -59,6 +60,24 @@ public final class ReferenceBinder {
                             .orElse(null));
         }
         return new TxnAttachments(resolver.bind(), conditions, List.of());
+    }
+
+    /** Returns the keys of each file that a content imports, also through others. It skips what {@link #bind} refuses. */
+    public static List<Map<String, String>> listImportedKeys(FileSnapshot snapshot, Document content) {
+        Map<String, String> keys = content.keys();
+        if (keys == null || !content.text().contains("import")) return List.of();
+        List<Map<String, String>> imported = new ArrayList<>();
+        try {
+            ImportGraph.follow(Imports.of(snapshot.file().application(), keys), new HashSet<>(), name -> {
+                if (imported.size() > ReferenceResolver.FILES_MAX) return List.of();
+                Optional<Layer> layer = findLayer(snapshot, name, PendingFiles.NONE, new ArrayList<>());
+                layer.ifPresent(found -> imported.add(found.keys()));
+                return layer.map(Layer::imports).orElse(List.of());
+            });
+        } catch (IllegalArgumentException malformed) {
+            // Binding the content reports it with its position.
+        }
+        return imported;
     }
 
     /** Returns those of a content's open placeholders that neither another file of its application nor the process defines. */

@@ -182,18 +182,13 @@ final class BatchPlanner {
         Coordinate file = edit.file();
         if (edit instanceof FileEdit.EditKeys keys)
             return withContent(
-                    edit,
-                    stored,
-                    parser.editKeys(stored, keys.keys(), batch.metadata().has(Exemption.PLAINTEXT)));
+                    edit, stored, parser.editKeys(stored, keys.keys(), SecretOptions.of(batch.metadata(), file)));
         if (edit instanceof FileEdit.Put put) return resolvePut(put, stored);
         if (edit instanceof FileEdit.Reencrypt) return withContent(edit, stored, parser.reencrypt(stored));
         if (edit instanceof FileEdit.PutCanary put) {
             FileSnapshot snapshot = stored.withRequestedType(put.servedType());
             return resolveWholeFile(
-                    edit,
-                    snapshot,
-                    parser.parseCanary(snapshot, put.ruleName(), put.content(), batch.metadata()),
-                    false);
+                    edit, snapshot, parser.parse(snapshot, put.ruleName(), put.content(), batch.metadata()), false);
         }
         if (edit instanceof FileEdit.PutEncrypted put) {
             FileSnapshot snapshot = stored.withSettings(put.settings());
@@ -204,15 +199,16 @@ final class BatchPlanner {
         }
         if (edit instanceof FileEdit.RollBack back) {
             Restoration restored = Restoration.plan(stored, back.release(), back.intent(), declared.of(stored));
-            NextContent content = new NextContent(
-                    file, stored.format(), restored.content().release().text(), Set.of(), null);
+            Bytes text = parser.restore(stored, restored.content(), SecretOptions.of(batch.metadata(), file));
             return new ResolvedEdit(
                     edit,
                     stored,
-                    content,
+                    new NextContent(file, stored.format(), text, Set.of(), null),
                     false,
                     restored.tuning(),
-                    restored.content().withTuned(restored.tuning().values()));
+                    restored.content()
+                            .withText(text)
+                            .withTuned(restored.tuning().values()));
         }
         return new ResolvedEdit(edit, stored, null);
     }
@@ -220,7 +216,7 @@ final class BatchPlanner {
     private ResolvedEdit resolvePut(FileEdit.Put put, FileSnapshot stored) {
         FileSnapshot snapshot =
                 ServedFormat.adopt(stored.withFormat(put.format()).withRequestedType(put.servedType()), put.content());
-        Document given = parser.parse(snapshot, put.content(), batch.metadata());
+        Document given = parser.parse(snapshot, null, put.content(), batch.metadata());
         return resolveWholeFile(put, snapshot, given, snapshot.format() != stored.format());
     }
 

@@ -3,17 +3,17 @@ package dev.attune.services.pipeline;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.NamedSecrets;
+import dev.attune.config.edit.NamedValue;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
-import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlanner;
-import dev.attune.config.release.GrayRule;
-import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Placeholders;
 import dev.attune.model.config.Release;
@@ -22,14 +22,28 @@ import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.secrets.ExposedSecrets;
 import dev.attune.services.secrets.Secrets;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Turns what an author sends into a parsed content with encrypted secrets. Thread-safe; blocks. */
+/**
+ * Turns what an author sends into a parsed content with encrypted secrets. Every new content and every rollback ends in {@link #keepSecrets}.
+ * Thread-safe; blocks.
+ */
 final class ContentParser {
     static final FilePlanner LIMITS = new FilePlanner(Release.TEXT_BYTES_MAX);
+
+    // A whole placeholder, a reference to another file, or a URL.
+    private static final Pattern MEANT_AS_PLACEHOLDER =
+            Pattern.compile("^[\"']?\\$\\{.*}[\"']?$|\\$\\{[\\w./@-]++#|://|^jdbc:|\\{\\{");
 
     private final Secrets secrets;
 
@@ -48,19 +62,71 @@ final class ContentParser {
     }
 
     /** Returns the current content with some keys changed. */
-    Document editKeys(FileSnapshot snapshot, List<KeyEdit> keys, boolean plaintext) {
-        Bytes content =
-                snapshot.readRelease(snapshot.present().stable()).release().text();
-        Document edited = Document.stored(snapshot.file().file(), snapshot.format(), content, NodeLimits.parsing());
+    Document editKeys(FileSnapshot snapshot, List<KeyEdit> keys, SecretOptions options) {
+        StoredRelease current = snapshot.readRelease(snapshot.present().stable());
+        Document edited = Document.stored(
+                snapshot.file().file(), snapshot.format(), current.release().text(), NodeLimits.parsing());
         for (KeyEdit each : keys)
-            edited = plaintext ? KeyEdits.apply(edited, each) : SecretMarks.applyKeepingSecret(edited, each);
-        return encryptNext(snapshot, edited.bytes(), plaintext);
+            edited = options.plaintext()
+                    ? KeyEdits.apply(edited, SecretMarks.respell(edited, each))
+                    : SecretMarks.applyKeepingSecret(edited, each);
+        return encryptNext(snapshot, List.of(current), edited.bytes(), options);
     }
 
-    /** Encrypts the next content of a file. An overlay keeps the secret marks of its default file. */
-    private Document encryptNext(FileSnapshot snapshot, Bytes content, boolean plaintext) {
-        return encrypt(
-                snapshot.file(), snapshot.format(), plaintext ? content : OverlaySecrets.mark(snapshot, content));
+    private Document encryptNext(
+            FileSnapshot snapshot, List<StoredRelease> replaced, Bytes content, SecretOptions options) {
+        Document next = encrypt(snapshot.file(), snapshot.format(), content);
+        return keepSecrets(snapshot, replaced, next, options, ContentParser::requirePlaceholder);
+    }
+
+    /**
+     * Encrypts the unmarked values of a content that must not be stored in plaintext.
+     *
+     * @param onPlaceholder receives each of them that stays as it is, because encryption would disable its placeholder
+     */
+    private Document keepSecrets(
+            FileSnapshot snapshot,
+            List<StoredRelease> replaced,
+            Document next,
+            SecretOptions options,
+            Consumer<NamedValue> onPlaceholder) {
+        if (options.plaintext()) return next;
+        Set<NamedValue> selected = new HashSet<>();
+        for (NamedValue each : new SecretSelector(secrets, snapshot, replaced, next, options).select())
+            if (SecretSyntax.isLiteral(each.value())) selected.add(each);
+            else onPlaceholder.accept(each);
+        if (selected.isEmpty()) return next;
+        Document encrypted = encrypt(snapshot.file(), next.format(), NamedValue.mark(next, selected));
+        Set<String> supplied = new HashSet<>(next.suppliedSecrets());
+        supplied.addAll(encrypted.suppliedSecrets());
+        return encrypted.withSuppliedSecrets(supplied);
+    }
+
+    /** A password can look like text around a placeholder, and either guess would do harm. */
+    private static void requirePlaceholder(NamedValue value) {
+        if (!MEANT_AS_PLACEHOLDER.matcher(value.value()).find())
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    value.key() + ": is a secret, and encryption would disable its placeholder (expected: "
+                            + SecretSyntax.MARK
+                            + " before each secret; attune put --plaintext replaces the file as it is)");
+    }
+
+    /** Returns an earlier content in which the keys that have become secret since are encrypted. */
+    Bytes restore(FileSnapshot snapshot, StoredRelease earlier, SecretOptions options) {
+        if (options.plaintext()) return earlier.release().text();
+        Optional<StoredRelease> current = snapshot.findRelease(snapshot.current());
+        Document content = snapshot.parse(earlier);
+        Bytes marked = current.filter(ContentParser::hasSecrets)
+                .map(each -> SecretMarks.restoreKeepingSecrets(snapshot.parse(each), content))
+                .orElse(content.bytes());
+        return keepSecrets(
+                        snapshot,
+                        current.stream().toList(),
+                        marked.equals(content.bytes()) ? content : encrypt(snapshot.file(), content.format(), marked),
+                        options,
+                        placeholder -> {})
+                .bytes();
     }
 
     /** Returns the current content with its secrets encrypted by the node's first key. */
@@ -74,29 +140,45 @@ final class ContentParser {
                 NodeLimits.parsing());
     }
 
-    /** Parses the whole next content of a file. Unless {@code plaintext} is set, a value that replaces a secret is encrypted too. */
-    Document parse(FileSnapshot snapshot, Bytes content, boolean plaintext) {
-        LIMITS.requireSize(content);
-        if (snapshot.current() == 0) return encryptNext(snapshot, content, plaintext);
-        StoredRelease current = snapshot.readRelease(snapshot.current());
-        Bytes filled = fillNamedSecrets(snapshot, current, content);
-        return encryptNext(snapshot, plaintext ? filled : restoreMarks(snapshot, current, filled), plaintext);
+    /** Parses the whole next content of a file. */
+    Document parse(FileSnapshot snapshot, Bytes content, SecretOptions options) {
+        return parse(snapshot, listReplaced(snapshot, null), content, options);
     }
 
-    /** Parses the content of a canary rule, whose earlier content may have secrets of its own. */
-    Document parseCanary(FileSnapshot snapshot, String rule, Bytes content, ReleaseMetadata metadata) {
-        Bytes marked = content;
+    private Document parse(FileSnapshot snapshot, List<StoredRelease> replaced, Bytes content, SecretOptions options) {
         LIMITS.requireSize(content);
-        for (GrayRule each : snapshot.pointer().map(Pointer::gray).orElse(List.of()))
-            if (each.name().equals(rule) && !metadata.has(Exemption.PLAINTEXT))
-                marked = restoreMarks(snapshot, snapshot.readRelease(each.release()), content);
-        return parse(snapshot, marked, metadata);
+        Bytes marked = snapshot.current() == 0 ? content : fillNamedSecrets(snapshot, replaced.get(0), content);
+        if (!options.plaintext()) for (StoredRelease each : replaced) marked = restoreMarks(snapshot, each, marked);
+        return encryptNext(snapshot, replaced, marked, options);
     }
 
-    /** Parses the whole next content of a file for an author. */
-    Document parse(FileSnapshot snapshot, Bytes content, ReleaseMetadata metadata) {
+    /** Returns the releases that instances have in place of a new content, the current one first. A new overlay replaces its default file. */
+    private static List<StoredRelease> listReplaced(FileSnapshot snapshot, @Nullable String rule) {
         Coordinate file = snapshot.file();
-        Document document = parse(snapshot, content, metadata.has(Exemption.PLAINTEXT));
+        FileSnapshot base = snapshot.current() > 0 || file.cluster().equals(Coordinate.DEFAULT_CLUSTER)
+                ? snapshot
+                : snapshot.readOther(new Coordinate(
+                        file.environment(), file.application(), Coordinate.DEFAULT_CLUSTER, file.file()));
+        List<StoredRelease> replaced = new ArrayList<>();
+        if (base.current() > 0) replaced.add(base.readRelease(base.current()));
+        if (rule != null)
+            snapshot.findCanaryRule(rule).ifPresent(found -> replaced.add(snapshot.readRelease(found.release())));
+        return replaced;
+    }
+
+    /** Parses a content that was made from stored ones, such as that of a promotion. */
+    Document parseMerged(FileSnapshot snapshot, Bytes content, SecretOptions options) {
+        return encryptNext(snapshot, listReplaced(snapshot, null), content, options);
+    }
+
+    /**
+     * Parses the whole next content of a file for an author.
+     *
+     * @param rule the canary rule that gets the content; null for all instances
+     */
+    Document parse(FileSnapshot snapshot, @Nullable String rule, Bytes content, ReleaseMetadata metadata) {
+        Coordinate file = snapshot.file();
+        Document document = parse(snapshot, listReplaced(snapshot, rule), content, SecretOptions.of(metadata, file));
         if (snapshot.requestedType() == null) return document;
         // Nacos clients read secrets without their marks, and send them back that way.
         // For a caller who may not read the secrets, a refusal would confirm a guess.

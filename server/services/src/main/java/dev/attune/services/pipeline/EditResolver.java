@@ -28,21 +28,25 @@ public final class EditResolver {
         this.transactions = new Transactions(admitter.store);
     }
 
-    /**
-     * Encrypts the secrets of a content that is stored before it is released, as in a change. A failure names the file.
-     *
-     * @param plaintext whether to leave an unmarked value in plaintext although it replaces a secret
-     */
-    public Document encryptSecrets(Coordinate file, Format format, Bytes content, boolean plaintext, ReadLevel level) {
+    /** Encrypts the secrets of a content that is stored before it is released, as in a change. A failure names the file. */
+    public Document encryptSecrets(
+            Coordinate file, Format format, Bytes content, SecretOptions options, ReadLevel level) {
         try {
             Document encrypted = transactions.read(
                     level,
-                    view -> admitter.parser.parse(admitter.read(view, file).withFormat(format), content, plaintext));
+                    view -> admitter.parser.parse(admitter.read(view, file).withFormat(format), content, options));
             ParsedContents.offer(encrypted);
             return encrypted;
         } catch (AttuneException e) {
             throw new AttuneException(e.code(), file + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Encrypts the plaintext that a promotion brings for the secret keys of its target. */
+    public Document encryptPromoted(Coordinate file, Format format, Bytes content, SecretOptions options) {
+        return transactions.read(
+                ReadLevel.STALE,
+                view -> admitter.parser.parseMerged(admitter.read(view, file).withFormat(format), content, options));
     }
 
     /**

@@ -31,6 +31,7 @@ import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.pipeline.Plan.Exposure;
 import dev.attune.services.pipeline.Plan.PlannedEdit;
 import dev.attune.services.secrets.CopiedSecrets;
+import dev.attune.services.secrets.SecretKeyIndex;
 import dev.attune.services.undo.Direction;
 import dev.attune.services.undo.RollbackHistory;
 import java.util.ArrayList;
@@ -98,7 +99,8 @@ final class EditValidator {
         FilePlanner.Content content =
                 new FilePlanner.Content(document, resolved.tuning().values());
         TxnAttachments checked = noteFormatChange(
-                snapshot, document.format(), content.sha256(), checker.check(snapshot, document, pending));
+                        snapshot, document.format(), content.sha256(), checker.check(snapshot, document, pending))
+                .withAll(SecretKeyIndex.plan(snapshot.view(), snapshot.file(), document));
         if (author != null)
             CopiedSecrets.find(author, snapshot.file(), document, snapshot::readCurrentContent)
                     .ifPresent(copied -> {
@@ -202,7 +204,8 @@ final class EditValidator {
                         .compares()
                 : List.of();
         TxnAttachments checked = checkReturn(snapshot, restored, direction != Direction.FORWARD, "", exposures)
-                .withCompares(valid);
+                .withCompares(valid)
+                .withAll(SecretKeyIndex.plan(snapshot.view(), snapshot.file(), snapshot.parse(restored)));
         return new PlannedEdit(
                 resolved,
                 exposures,

@@ -67,7 +67,7 @@ final class MissedVersionFinder {
             List<String> keys = written.listDiffering(overlay);
             if (keys.isEmpty()) continue;
             RequestMemory.announce(4L * (overlay.bytes().size() + content.size()));
-            missed.add(describeOverlay(each, keys, Overlays.copyEdits(current, edits, overlay)));
+            missed.add(describeOverlay(each, keys, Overlays.copyEdits(edits, overlay)));
         }
         return missed;
     }

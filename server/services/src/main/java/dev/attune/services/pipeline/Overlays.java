@@ -4,7 +4,6 @@ import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
-import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.model.AttuneException;
@@ -80,46 +79,30 @@ final class Overlays {
     }
 
     /** Returns an edit of a default file, followed by the same edit of each of its overlays. */
-    List<FileEdit> expand(FileSnapshot snapshot, FileEdit.EditKeys edit, boolean plaintext) {
+    List<FileEdit> expand(FileSnapshot snapshot, FileEdit.EditKeys edit) {
         if (!edit.file().cluster().equals(Coordinate.DEFAULT_CLUSTER))
             throw FileRequests.invalid(
                     edit.file() + " is in an overlay (expected: the default file, to write all overlays)");
-        List<KeyEdit> keys = plaintext ? edit.keys() : markSecrets(parseCurrent(snapshot), edit.keys());
+
         List<FileEdit> edits = new ArrayList<>(List.of(edit));
         for (FileSnapshot each : find(snapshot)) {
-            List<KeyEdit> needed = selectNeeded(parseCurrent(each), keys);
+            List<KeyEdit> needed = selectNeeded(parseCurrent(each), edit.keys());
             if (!needed.isEmpty()) edits.add(new FileEdit.EditKeys(each.file(), ReleaseMetadata.ANY_BASE, needed));
         }
         return edits;
     }
 
     /** Returns the content of an overlay after edits of its default file; null if they do not fit its structure. */
-    static @Nullable Bytes copyEdits(Document defaults, List<KeyEdit> keys, Document overlay) {
+    static @Nullable Bytes copyEdits(List<KeyEdit> keys, Document overlay) {
         if (!KeyEdits.isAffordable(keys.size(), overlay.bytes().size())) return null;
         try {
             Document edited = overlay;
-            for (KeyEdit each : selectNeeded(overlay, markSecrets(defaults, keys)))
-                edited = SecretMarks.applyKeepingSecret(edited, each);
+            for (KeyEdit each : selectNeeded(overlay, keys)) edited = SecretMarks.applyKeepingSecret(edited, each);
             return edited.bytes();
         } catch (AttuneException e) {
             if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;
             return null;
         }
-    }
-
-    /** A new value of a secret must not be stored in plaintext where an overlay has a plain value or a placeholder. */
-    private static List<KeyEdit> markSecrets(Document defaults, List<KeyEdit> keys) {
-        return keys.stream()
-                .map(each -> {
-                    String value = each.value();
-                    boolean unmarked = value != null
-                            && !SecretMarks.isSecret(value)
-                            && KeyEdits.get(defaults, each.key(), each.profile())
-                                    .filter(SecretMarks::isSecret)
-                                    .isPresent();
-                    return unmarked ? new KeyEdit(each.key(), SecretSyntax.MARK + value, null, each.profile()) : each;
-                })
-                .toList();
     }
 
     /** Leaves out the removals of keys that an overlay does not have. */

@@ -1,6 +1,5 @@
 package dev.attune.services.pipeline;
 
-import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.WriteStrategy;
@@ -94,8 +93,7 @@ public final class WritePipeline {
             @Nullable WriteStrategy strategy,
             Consumer<Coordinate> authorize) {
         return transactions.run(view -> {
-            List<FileEdit> edits =
-                    new Overlays().expand(admitter.read(view, edit.file()), edit, metadata.has(Exemption.PLAINTEXT));
+            List<FileEdit> edits = new Overlays().expand(admitter.read(view, edit.file()), edit);
             edits.forEach(each -> authorize.accept(each.file()));
             return commit(view, planOne(view, edits, metadata, List.of(), strategy));
         });

@@ -36,6 +36,7 @@ import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.pipeline.EditProtection;
 import dev.attune.services.pipeline.EditResolver;
+import dev.attune.services.pipeline.SecretOptions;
 import dev.attune.services.rollouts.RolloutOperations;
 import dev.attune.services.secrets.SecretAccess;
 import dev.attune.services.secrets.SecretTransfer;
@@ -411,7 +412,7 @@ final class FilePreparer {
                                 given,
                                 origin -> new SecretAccess(reads, origin, caller.rights()),
                                 matcher::addSupplied),
-                false,
+                new SecretOptions(false, caller.rights().allows(Verb.READ_SECRET, file)),
                 level);
         encrypted.suppliedSecrets().forEach(matcher::addSupplied);
         return encrypted;

@@ -52,6 +52,7 @@ final class ErasurePlanner {
             "notify/alert",
             "promotion",
             "rejection",
+            "secret-key",
             "settings/file",
             "signals",
             "stopped-write",

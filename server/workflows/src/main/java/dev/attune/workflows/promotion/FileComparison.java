@@ -1,6 +1,7 @@
 package dev.attune.workflows.promotion;
 
 import dev.attune.access.FilePermissions;
+import dev.attune.access.Verb;
 import dev.attune.api.ApiValues;
 import dev.attune.api.promotion.CompareResponse;
 import dev.attune.api.promotion.ComparedKey;
@@ -34,8 +35,10 @@ import dev.attune.services.files.ReleaseDiff;
 import dev.attune.services.files.TunedKey;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.pipeline.EditProtection;
+import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.SecretAliases;
+import dev.attune.services.pipeline.SecretOptions;
 import dev.attune.services.secrets.SecretTransfer;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.workflows.promotion.FilePairReader.Side;
@@ -56,6 +59,7 @@ final class FileComparison {
     private final Side source;
     private final Side target;
     private final Secrets secrets;
+    private final EditResolver resolver;
     private final FilePermissions permissions;
     private final KeyPatterns environmentKeys;
     private final @Nullable Document from;
@@ -65,7 +69,8 @@ final class FileComparison {
 
     private final List<KeyDifference> differences;
 
-    FileComparison(Side source, Side target, Secrets secrets, FilePermissions permissions) {
+    FileComparison(Side source, Side target, Secrets secrets, EditResolver resolver, FilePermissions permissions) {
+        this.resolver = resolver;
         this.source = source;
         this.target = target;
         this.secrets = secrets;
@@ -387,7 +392,8 @@ final class FileComparison {
                 content,
                 any -> Secrets.writtenIn(source.file(), permissions),
                 supplied::add);
-        Document encrypted = secrets.encrypt(file, sourceFormat, reencrypted);
+        Document encrypted = resolver.encryptPromoted(
+                file, sourceFormat, reencrypted, new SecretOptions(false, permissions.allows(Verb.READ_SECRET, file)));
         supplied.addAll(encrypted.suppliedSecrets());
         return new FileEdit.PutEncrypted(file, target.release(), encrypted.bytes(), settings, supplied);
     }

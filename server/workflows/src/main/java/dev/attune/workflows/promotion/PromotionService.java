@@ -37,6 +37,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DryRuns;
 import dev.attune.services.pipeline.EditProtection;
+import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.Intent;
 import dev.attune.services.pipeline.SecretAliases;
@@ -73,6 +74,7 @@ public final class PromotionService {
     private final FileService files;
     private final FilePairReader reader;
     private final WritePipeline pipeline;
+    private final EditResolver resolver;
     private final Secrets secrets;
     private final PromotionReleaser releaser;
     private final RolloutOperations rollouts;
@@ -90,6 +92,7 @@ public final class PromotionService {
         this.files = files.reader();
         this.reader = new FilePairReader(files.reader(), settings, files.declared());
         this.pipeline = files.pipeline();
+        this.resolver = new EditResolver(pipeline);
         this.secrets = secrets;
         this.secretReads = new SecretReadLog(store, audit);
         this.releaser = new PromotionReleaser(store, settings, changes, pipeline, audit);
@@ -101,7 +104,7 @@ public final class PromotionService {
         List<CompareResponse.File> different = new ArrayList<>();
         AtomicLong size = new AtomicLong();
         int count = reader.read(caller, scope, (source, target) -> {
-            FileComparison comparison = new FileComparison(source, target, secrets, caller.rights());
+            FileComparison comparison = new FileComparison(source, target, secrets, resolver, caller.rights());
             comparison.warnOfMovedWildcards();
             if (comparison.kind() != DifferenceKind.EQUAL) different.add(countSize(comparison.describe(), size));
         });
@@ -194,6 +197,7 @@ public final class PromotionService {
                         caller, scope.toSource(file), source.release().number()),
                 reader.readRelease(caller, file, delivered.release().number()),
                 secrets,
+                resolver,
                 caller.rights());
         if (comparison.kind() == DifferenceKind.EQUAL) return false;
         FileEdit.PutEncrypted put = planFile(comparison, file, select(request, write -> List.of(), KeySet.NONE))
@@ -215,7 +219,7 @@ public final class PromotionService {
         StringBuilder basis = new StringBuilder(scope.from());
         AtomicLong size = new AtomicLong();
         reader.read(caller, scope, (source, target) -> {
-            FileComparison comparison = new FileComparison(source, target, secrets, caller.rights());
+            FileComparison comparison = new FileComparison(source, target, secrets, resolver, caller.rights());
             comparison.warnOfMovedWildcards();
             unmatched.removeIf(comparison::hasKey);
             if (comparison.kind() == DifferenceKind.EQUAL) return;

@@ -259,12 +259,12 @@ final class AttuneCliTest {
 
         assertThat(run("", "set", "e/a/f.yaml", "url=http://x?a=b")).isZero();
         assertThat(run("", "set", "e/a/f.yaml", "m[a=b].c=")).isZero();
-        assertThat(run("", "set", "e/a/f.yaml", "a=b", "1")).isZero();
-        assertThat(run("", "set", "e/a/f.yaml", "a=1", "b=2")).isEqualTo(ExitCode.USAGE.number());
+        assertThat(run("1", "set", "e/a/f.yaml", "a=b", "-f", "-")).isZero();
+        assertThat(run("", "set", "e/a/f.yaml", "query", "b=2")).isZero();
+        assertThat(run("", "set", "e/a/f.yaml", "offset", "-5")).isZero();
 
         assertThat(seen.stream().map(each -> each.call().replaceAll(".*/keys/|\\?.*", "") + " " + each.body()))
-                .containsExactly("url http://x?a=b", "m%5Ba%3Db%5D.c ", "a%3Db 1");
-        assertThat(err()).contains("set takes one KEY=VALUE");
+                .containsExactly("url http://x?a=b", "m%5Ba%3Db%5D.c ", "a%3Db 1", "query b=2", "offset -5");
     }
 
     @Test

@@ -41,6 +41,7 @@ final class AuditedRoutesTest {
             Map.entry("putFile", "file.publish"),
             Map.entry("setKey", "file.publish"),
             Map.entry("removeKey", "file.publish"),
+            Map.entry("editKeys", "file.publish"),
             Map.entry("rotateSecrets", "file.publish"),
             Map.entry("deleteFile", "file.delete"),
             Map.entry("rollbackFile", "file.rollback"),
@@ -215,6 +216,7 @@ final class AuditedRoutesTest {
     private static void files(Caller as) throws Exception {
         as.done("PUT", ORDERS + "app.yaml", "a: 1\nb: 2\n");
         as.done("PUT", ORDERS + "app.yaml/keys/a", "2");
+        as.done("POST", ORDERS + "app.yaml/keys", "{\"edits\":[{\"key\":\"a\",\"value\":\"3\"}]}");
         as.done("DELETE", ORDERS + "app.yaml/keys/b", "");
         as.done("POST", ORDERS + "app.yaml/rollback?to=1", "");
         as.done("PUT", ORDERS + "app.yaml/settings", "{\"owner\":\"ada\"}");

@@ -4,6 +4,7 @@ import static dev.attune.api.ApiValues.emptyToNull;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.api.drafts.KeyEditsRequest;
 import dev.attune.api.files.FileRollbackPlan;
 import dev.attune.api.files.PublishResponse;
 import dev.attune.config.edit.KeyEdit;
@@ -21,8 +22,10 @@ import dev.attune.services.files.FileJson;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileRoutes;
 import dev.attune.services.files.FileService;
+import dev.attune.services.files.KeyEditRequests;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.PublishResult;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +67,12 @@ public final class PublishRoutes implements Routes {
                 .query("allOverlays", ALL_OVERLAYS)
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .summary("Remove one key and release the text."));
+        table.add(delivering(publishing(Route.post(FILE + "/keys", Permission.PUBLISH, "editKeys", this::editKeys)))
+                .query("allOverlays", ALL_OVERLAYS)
+                .body(FileService.TEXT_BYTES_MAX)
+                .needs(Verb.EDIT, Verb.RELEASE)
+                .accepts(KeyEditsRequest.class)
+                .summary("Set or remove several keys in one write."));
         table.add(delivering(
                         publishing(Route.post(FILE + "/rollback", Permission.PUBLISH, "rollbackFile", this::rollback)))
                 .query("to", "number of the release whose text becomes current again")
@@ -117,7 +126,7 @@ public final class PublishRoutes implements Routes {
 
     private Reply setKey(Request request) {
         String value = Documents.decode(request.body());
-        PublishResult done = editKey(request, value);
+        PublishResult done = write(request, List.of(readKeyEdit(request, value)));
         publisher.checkContent(request.principal(), FileRequests.coordinate(request), done);
         // Most values are one line. A long one may be a certificate whose lines were joined.
         return published(
@@ -126,13 +135,22 @@ public final class PublishRoutes implements Routes {
                         .filter(warning -> value.length() > LINE_LENGTH || value.contains("-----BEGIN")));
     }
 
-    private PublishResult editKey(Request request, @Nullable String value) {
+    private Reply editKeys(Request request) {
+        List<KeyEdit> keys =
+                KeyEditRequests.toEdits(request.json(KeyEditsRequest.class).edits());
+        if (keys.isEmpty()) throw FileRequests.invalid("edits: 0 (expected: >= 1)");
+        PublishResult done = write(request, keys);
+        publisher.checkContent(request.principal(), FileRequests.coordinate(request), done);
+        return published(done);
+    }
+
+    private PublishResult write(Request request, List<KeyEdit> keys) {
         WriteOptions options = readOptions(request);
         Coordinate file = FileRequests.coordinate(request);
-        KeyEdit key = readKeyEdit(request, value);
+
         return request.queryFlag("allOverlays")
-                ? publisher.editKeyInAllOverlays(request.principal(), file, key, options)
-                : publisher.editKey(request.principal(), file, key, options);
+                ? publisher.editKeysInAllOverlays(request.principal(), file, keys, options)
+                : publisher.editKeys(request.principal(), file, keys, options);
     }
 
     private static KeyEdit readKeyEdit(Request request, @Nullable String value) {
@@ -146,8 +164,7 @@ public final class PublishRoutes implements Routes {
     }
 
     private Reply removeKey(Request request) {
-        PublishResult done = editKey(request, null);
-        return published(done);
+        return published(write(request, List.of(readKeyEdit(request, null))));
     }
 
     private static long readTarget(Request request) {

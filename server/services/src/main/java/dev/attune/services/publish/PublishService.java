@@ -95,24 +95,21 @@ public final class PublishService {
     /** Sets one key, or removes it if the value is null. */
     public PublishResult set(
             Principal caller, Coordinate file, String key, @Nullable String value, WriteOptions options) {
-        return editKey(caller, file, new KeyEdit(key, value, null, null), options);
+        return editKeys(caller, file, List.of(new KeyEdit(key, value, null, null)), options);
     }
 
-    /** Sets or removes one key, with a type or in a profile. */
-    public PublishResult editKey(Principal caller, Coordinate file, KeyEdit key, WriteOptions options) {
+    /** Sets or removes keys in one write. */
+    public PublishResult editKeys(Principal caller, Coordinate file, List<KeyEdit> keys, WriteOptions options) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
-        return write(caller, new FileEdit.EditKeys(file, options.baseRelease(), List.of(key)), options);
+        return write(caller, new FileEdit.EditKeys(file, options.baseRelease(), keys), options);
     }
 
-    /** Sets or removes one key in a default file and in all its overlays. */
-    PublishResult editKeyInAllOverlays(Principal caller, Coordinate file, KeyEdit key, WriteOptions options) {
+    /** Sets or removes keys in a default file and in all its overlays. */
+    PublishResult editKeysInAllOverlays(Principal caller, Coordinate file, List<KeyEdit> keys, WriteOptions options) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
         ReleaseMetadata metadata = options.toMetadata(caller, file, clock);
         return pipeline.writeWithOverlays(
-                new FileEdit.EditKeys(file, options.baseRelease(), List.of(key)),
-                metadata,
-                options.strategy(),
-                each -> {
+                new FileEdit.EditKeys(file, options.baseRelease(), keys), metadata, options.strategy(), each -> {
                     caller.require(each, Verb.EDIT, Verb.RELEASE);
                     if (metadata.has(Exemption.EMERGENCY)) caller.require(each, Verb.EMERGENCY);
                 });

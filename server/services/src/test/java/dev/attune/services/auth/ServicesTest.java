@@ -318,8 +318,8 @@ final class ServicesTest {
         matrix.row("PublishService.set/5", release, by -> files.publisher().set(by, FILE, "a", "2", WHY));
         matrix.row("PublishService.rollback/4", Set.of(Verb.ROLLBACK), by -> files.publisher()
                 .rollback(by, FILE, 1, WHY));
-        matrix.row("PublishService.editKey/4", release, by -> files.publisher()
-                .editKey(by, FILE, KeyEdit.set("a", "1"), WHY));
+        matrix.row("PublishService.editKeys/4", release, by -> files.publisher()
+                .editKeys(by, FILE, List.of(KeyEdit.set("a", "1")), WHY));
         matrix.row("PublishService.delete/4", release, by -> files.publisher().delete(by, FILE, false, WHY));
         matrix.row("CanaryService.put/5", release, by -> files.canaries().put(by, FILE, RULE, TEXT, WHY));
         matrix.row(

@@ -15,7 +15,6 @@ import dev.attune.config.edit.JsonMembers;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.KeyOutline;
-import dev.attune.config.edit.LiteralType;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
@@ -29,6 +28,7 @@ import dev.attune.services.files.FileJson;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
 import dev.attune.services.files.FileView;
+import dev.attune.services.files.KeyEditRequests;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.secrets.Secrets;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies edits to a caller's content and lists its keys. It never decrypts a secret. Thread-safe; blocks. */
 public final class DraftService {
-    private static final int EDITS_MAX = 100;
+
     private static final FilePlanner LIMITS = new FilePlanner(FileService.TEXT_BYTES_MAX);
 
     private final FileService files;
@@ -51,10 +51,7 @@ public final class DraftService {
     /** Returns the keys after the edits, and with the new content if the request has edits. */
     public DraftResponse edit(Principal caller, Coordinate file, DraftRequest request) {
         caller.require(file, Verb.READ);
-        List<KeyEdit> edits = FileRequests.checked(() -> ApiValues.orEmpty(request.edits()).stream()
-                .map(DraftService::toEdit)
-                .toList());
-        requireFewEdits(edits.size());
+        List<KeyEdit> edits = KeyEditRequests.toEdits(request.edits());
         String word = request.format();
         Format format = word == null
                 ? files.nextFormat(caller, file)
@@ -110,7 +107,7 @@ public final class DraftService {
     JsonDraftResponse editJson(Principal caller, Coordinate file, JsonDraftRequest request) {
         caller.require(file, Verb.READ);
         List<JsonDraftRequest.Edit> edits = ApiValues.orEmpty(request.edits());
-        requireFewEdits(edits.size());
+        KeyEditRequests.requireFew(edits.size());
         long added = edits.stream()
                 .mapToLong(each -> ApiValues.orEmpty(each.json()).length())
                 .sum();
@@ -139,26 +136,9 @@ public final class DraftService {
         return new PolicyDraftResponse(PolicyModeEditor.setMode(text, ApiValues.orEmpty(request.policy()), mode));
     }
 
-    private static void requireFewEdits(int count) {
-        if (count > EDITS_MAX) throw FileRequests.invalid("edits: " + count + " (expected: <= " + EDITS_MAX + ")");
-    }
-
     private Bytes readContent(Principal caller, Coordinate file, @Nullable Bytes given) {
         if (given != null) return given;
         return files.read(caller, file, ReadLevel.LINEARIZABLE).release().text();
-    }
-
-    private static KeyEdit toEdit(DraftRequest.@Nullable Edit edit) {
-        if (edit == null
-                || ApiValues.orEmpty(edit.key()).isEmpty()
-                || Boolean.TRUE.equals(edit.remove()) == (edit.value() != null))
-            throw new IllegalArgumentException("edits: incomplete (expected: a key, and either a value or remove)");
-        String type = edit.type();
-        return new KeyEdit(
-                ApiValues.orEmpty(edit.key()),
-                edit.value(),
-                type == null ? null : LiteralType.parse(type),
-                edit.profile());
     }
 
     private static DraftResponse.Key toKey(KeyOutline.Entry entry) {

@@ -50,6 +50,8 @@ import dev.attune.services.settings.SettingsRoutes;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.workflows.apply.ApplyRoutes;
 import dev.attune.workflows.apply.ApplyService;
+import dev.attune.workflows.drafts.DraftRoutes;
+import dev.attune.workflows.drafts.DraftService;
 import dev.attune.workflows.history.HistoryService;
 import dev.attune.workflows.history.RepeatRoutes;
 import dev.attune.workflows.history.RepeatService;
@@ -143,6 +145,7 @@ final class InMemoryNode {
         new SettingsRoutes(settings, files.pipeline().rules()).mount(routes);
         SteppedRollouts.mountRoutes(parts, routes);
         new ChangeRoutes(changes).mount(routes);
+        new DraftRoutes(new DraftService(files.reader())).mount(routes);
         new TimeRollbackRoutes(new TimeRollbackService(store, files.pipeline(), changes, audit)).mount(routes);
         new UndoRoutes(new UndoService(store, files.pipeline(), changes, parts.rollouts(), audit, auditIndex))
                 .mount(routes);

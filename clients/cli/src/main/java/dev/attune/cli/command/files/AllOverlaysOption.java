@@ -8,7 +8,7 @@ import dev.attune.model.config.Coordinate;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The {@code --all-overlays} option of the commands that change one key. Filled by picocli. */
+/** The {@code --all-overlays} option of the commands that change keys. Filled by picocli. */
 final class AllOverlaysOption {
     @Option(
             names = "--all-overlays",
@@ -25,8 +25,8 @@ final class AllOverlaysOption {
     }
 
     /** Returns the edits of a change request. */
-    List<ChangeRequest.Edit> toEdits(ChangeEdits edits, Coordinate file, DraftRequest.Edit key) {
-        ChangeRequest.Edit own = edits.editKeys(file, List.of(key));
+    List<ChangeRequest.Edit> toEdits(ChangeEdits edits, Coordinate file, List<DraftRequest.Edit> keys) {
+        ChangeRequest.Edit own = edits.editKeys(file, keys);
         return all ? edits.withOverlays(file, own) : List.of(own);
     }
 }

@@ -2,6 +2,7 @@ package dev.attune.cli.command.files;
 
 import dev.attune.api.drafts.DraftRequest;
 import dev.attune.api.drafts.DraftResponse;
+import dev.attune.api.drafts.KeyEditsRequest;
 import dev.attune.api.files.PublishResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
@@ -24,24 +25,35 @@ import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that change single keys of a file. */
+/** The commands that change keys of a file. */
 public final class KeyCommands {
     private KeyCommands() {}
 
-    private static ApiPath path(Coordinate file, String key, String message, @Nullable String profile) {
-        ApiPath path = ApiPath.file(file).resolve("keys");
-        for (String segment : key.split("/", -1)) path = path.resolve(segment);
-        return path.queryUnlessEmpty("message", message).query("profile", profile);
+    /** Returns the request for the edits. One key has a resource of its own. */
+    private static ApiRequest toRequest(ApiPath keys, List<DraftRequest.Edit> edits) {
+        if (edits.size() > 1) return ApiRequest.json("POST", keys, new KeyEditsRequest(edits));
+        DraftRequest.Edit edit = edits.get(0);
+        ApiPath path = keys.query("profile", edit.profile()).query("type", edit.type());
+        for (String segment : Objects.requireNonNull(edit.key()).split("/", -1)) path = path.resolve(segment);
+        String value = edit.value();
+        return value == null
+                ? ApiRequest.of("DELETE", path)
+                : ApiRequest.raw("PUT", path, value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static ApiPath path(Coordinate file, MessageOption message) {
+        return ApiPath.file(file).resolve("keys").queryUnlessEmpty("message", message.text());
     }
 
     private static int send(CommandContext context, Coordinate file, ApiRequest edit, AllOverlaysOption overlays)
@@ -58,10 +70,8 @@ public final class KeyCommands {
     }
 
     /** The command {@code attune set}. */
-    @Command(description = "Set one key of a file. Preserves comments and key order.")
+    @Command(description = "Set keys of a file, in one write. Preserves comments and key order.")
     public static final class SetKey extends BaseCommand {
-        /** An equals sign in brackets is part of the key, as in {@code routes[a=b].weight=2}. */
-        private static final Pattern PAIR = Pattern.compile("((?:[^=\\[]++|\\[[^]]*+])++)=(.*)", Pattern.DOTALL);
 
         @Mixin
         FileArgument argument = new FileArgument();
@@ -74,11 +84,12 @@ public final class KeyCommands {
         String key = "";
 
         @Parameters(
-                index = "2",
-                arity = "0..1",
+                index = "2..*",
+                arity = "0..*",
                 paramLabel = "VALUE",
-                description = "The new value. Put -- before a value that starts with a dash.")
-        @Nullable String value;
+                description =
+                        "The new value, or after a KEY=VALUE, more of them. Put -- before a value that starts with a dash.")
+        List<String> values = new ArrayList<>();
 
         @Option(
                 names = {"-f", "--file"},
@@ -129,45 +140,58 @@ public final class KeyCommands {
         @Override
         public Integer call() throws IOException, InterruptedException {
             Coordinate file = argument.file();
-            splitPair();
-            String given = secret && value == null && source == null ? readCurrentValue(file) : readValue();
-            boolean mark = secret && !given.startsWith(SecretSyntax.MARK);
-            String marked = mark ? SecretSyntax.MARK + given : given;
-            var edit = new DraftRequest.Edit(key, marked, null, type == null ? null : type.word(), profile);
+            List<Map.Entry<String, String>> pairs = readPairs(file);
+            List<DraftRequest.Edit> keys = pairs.stream().map(this::toEdit).toList();
             if (dryRun.isGiven())
-                return dryRun.run(context, file.environment(), edits -> overlays.toEdits(edits, file, edit));
+                return dryRun.run(context, file.environment(), edits -> overlays.toEdits(edits, file, keys));
             if (request.isGiven()) {
                 return request.submitAll(
-                        context, file, message, strategy, edits -> overlays.toEdits(edits, file, edit));
+                        context, file, message, strategy, edits -> overlays.toEdits(edits, file, keys));
             }
-            byte[] body = marked.getBytes(StandardCharsets.UTF_8);
-            ApiPath path = exemptions
-                    .addTo(path(file, key, message.text(), profile))
-                    .query("type", type == null ? null : type.word())
-                    .query("strategy", strategy.word());
-            int exit = send(context, file, ApiRequest.raw("PUT", overlays.addTo(intended.addTo(path)), body), overlays);
-            DottedNameNote.print(context, file, key);
-            if (secret || given.contains(SecretSyntax.MARK)) ExposedReleaseOffer.print(context, file);
+
+            ApiPath path = exemptions.addTo(path(file, message)).query("strategy", strategy.word());
+
+            int exit = send(context, file, toRequest(overlays.addTo(intended.addTo(path)), keys), overlays);
+            for (var each : pairs) DottedNameNote.print(context, file, each.getKey());
+            if (secret || pairs.stream().anyMatch(each -> each.getValue().contains(SecretSyntax.MARK)))
+                ExposedReleaseOffer.print(context, file);
             return exit;
         }
 
-        /** Reads {@code KEY=VALUE}. If a value is given in another way, the equals sign belongs to the key. */
-        private void splitPair() {
-            Matcher pair = PAIR.matcher(key);
-            if (source != null || !pair.matches()) return;
-            if (value == null) {
-                key = pair.group(1);
-                value = pair.group(2);
-            } else if (PAIR.matcher(value).matches()) {
-                throw new IllegalArgumentException(
-                        "set takes one KEY=VALUE, and reads a second one as the value. To set several keys, run: attune release ENV --set APP/FILE:KEY=VALUE --set ...");
+        private DraftRequest.Edit toEdit(Map.Entry<String, String> pair) {
+            String given = pair.getValue();
+            String marked = secret && !given.startsWith(SecretSyntax.MARK) ? SecretSyntax.MARK + given : given;
+            return new DraftRequest.Edit(pair.getKey(), marked, null, type == null ? null : type.word(), profile);
+        }
+
+        /** Returns each key with its new value. */
+        private List<Map.Entry<String, String>> readPairs(Coordinate file) throws IOException {
+            boolean startsWithPair =
+                    source == null && KeyArguments.findPair(key).isPresent();
+            if (values.size() > 1 || (startsWithPair && !namesExistingKey(file))) {
+                if (source != null) throw new IllegalArgumentException("-f: several values (expected: one KEY)");
+                return KeyArguments.readPairs(
+                        Stream.concat(Stream.of(key), values.stream()).toList());
             }
+            return List.of(Map.entry(
+                    key, secret && values.isEmpty() && source == null ? readCurrentValue(file) : readValue()));
+        }
+
+        /** Returns whether {@code a=b c} sets a key with an equals sign. For any other key, the user has forgotten quotes or a value. */
+        private boolean namesExistingKey(Coordinate file) {
+            return values.size() == 1
+                    && KeyArguments.findPair(values.get(0)).isEmpty()
+                    && listKeys(file).stream().anyMatch(each -> each.key().equals(key));
+        }
+
+        private List<DraftResponse.Key> listKeys(Coordinate file) {
+            var draft = ApiRequest.json(
+                    "POST", ApiPath.file(file).resolve("draft", "edit"), new DraftRequest(null, null, null, List.of()));
+            return context.client().call(draft, DraftResponse.class).body().keys();
         }
 
         private String readCurrentValue(Coordinate file) {
-            var draft = ApiRequest.json(
-                    "POST", ApiPath.file(file).resolve("draft", "edit"), new DraftRequest(null, null, null, List.of()));
-            return context.client().call(draft, DraftResponse.class).body().keys().stream()
+            return listKeys(file).stream()
                     .filter(each ->
                             each.key().equals(key) && each.profile().equals(Objects.requireNonNullElse(profile, "")))
                     .reduce((earlier, later) -> later)
@@ -178,8 +202,8 @@ public final class KeyCommands {
         }
 
         private String readValue() throws IOException {
-            if (value != null && source == null) return value;
-            if (value != null || source == null)
+            if (!values.isEmpty() && source == null) return values.get(0);
+            if (!values.isEmpty() || source == null)
                 throw new IllegalArgumentException(
                         "give exactly one of KEY VALUE, KEY=VALUE and KEY -f FILE (-f - reads standard input)");
             String read = InputReader.text(
@@ -194,13 +218,17 @@ public final class KeyCommands {
     }
 
     /** The command {@code attune unset}. */
-    @Command(description = "Remove a key, a list element or a whole map from a file.")
+    @Command(description = "Remove keys, list elements or whole maps from a file, in one write.")
     public static final class UnsetKey extends BaseCommand {
         @Mixin
         FileArgument argument = new FileArgument();
 
-        @Parameters(index = "1", paramLabel = "KEY", description = "The key, as in server.port or hosts[0].name.")
-        String key = "";
+        @Parameters(
+                index = "1..*",
+                arity = "1..*",
+                paramLabel = "KEY",
+                description = "The keys, as in server.port or hosts[0].name.")
+        List<String> names = new ArrayList<>();
 
         @Mixin
         MessageOption message = new MessageOption();
@@ -232,19 +260,18 @@ public final class KeyCommands {
         @Override
         public Integer call() throws InterruptedException {
             Coordinate file = argument.file();
-            var edit = new DraftRequest.Edit(key, null, true, null, profile);
+            List<DraftRequest.Edit> keys = KeyArguments.orderRemovals(names).stream()
+                    .map(each -> new DraftRequest.Edit(each, null, true, null, profile))
+                    .toList();
             if (dryRun.isGiven())
-                return dryRun.run(context, file.environment(), edits -> overlays.toEdits(edits, file, edit));
+                return dryRun.run(context, file.environment(), edits -> overlays.toEdits(edits, file, keys));
             if (request.isGiven()) {
                 return request.submitAll(
-                        context, file, message, strategy, edits -> overlays.toEdits(edits, file, edit));
+                        context, file, message, strategy, edits -> overlays.toEdits(edits, file, keys));
             }
-            ApiPath path = path(file, key, message.text(), profile).query("strategy", strategy.word());
+            ApiPath path = path(file, message).query("strategy", strategy.word());
             return send(
-                    context,
-                    file,
-                    ApiRequest.of("DELETE", overlays.addTo(emergency.addTo(intended.addTo(path)))),
-                    overlays);
+                    context, file, toRequest(overlays.addTo(emergency.addTo(intended.addTo(path))), keys), overlays);
         }
     }
 }

@@ -64,11 +64,22 @@ public final class FileLayers {
     public Optional<Version> findRollout() {
         RolloutLock lock = pointer.hold();
         if (lock == null) return Optional.empty();
-        boolean switched = pointer.stable() == lock.release();
+        boolean switched = pointer.hasApplied(lock);
         long other = switched ? lock.former() : lock.release();
-        if (rolloutKeys == null) rolloutKeys = findChangedKeys(other);
+        if (rolloutKeys == null) rolloutKeys = lock.changesOnlyRules() ? findEditedKeys() : findChangedKeys(other);
         return Optional.of(new Version(
                 (switched ? "the rollback of rollout " : "rollout ") + lock.rollout(), other, rolloutKeys, null));
+    }
+
+    /** Returns the keys of the rules that an open edit sets, moves or drops. */
+    private KeySet findEditedKeys() {
+        KeySet keys = KeySet.NONE;
+        for (boolean edited : List.of(false, true)) {
+            List<GrayRule> rules = pointer.listRules(edited);
+            for (GrayRule each : rules)
+                if (pointer.listRules(!edited).indexOf(each) != rules.indexOf(each)) keys = keys.union(findKeys(each));
+        }
+        return keys;
     }
 
     /** Returns the keys that a canary rule overrides. */
@@ -90,7 +101,7 @@ public final class FileLayers {
     /** Returns the rules whose instances do not get all values of the rollout. */
     public List<GrayRule> listRulesOverRollout() {
         RolloutLock lock = pointer.hold();
-        if (lock == null) return List.of();
+        if (lock == null || lock.changesOnlyRules()) return List.of();
         KeySet keys = findRollout().orElseThrow().keys;
         return pointer.gray().stream()
                 .filter(rule -> lock.apply(rule.release()) == lock.undo(rule.release())

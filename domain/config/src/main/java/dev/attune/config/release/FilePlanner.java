@@ -330,6 +330,31 @@ public final class FilePlanner {
     }
 
     /**
+     * Turns the plan of an edit of a canary rule into the start of its rollout, which has yet to give it to an instance.
+     *
+     * @param origin the pointer without the edit
+     */
+    public static FilePlan defer(Coordinate file, Pointer origin, FilePlan plan, long rollout) {
+        Operation.Txn txn = plan.transaction();
+        List<Operation> writes = new ArrayList<>();
+        for (Operation each : txn.then()) {
+            if (each instanceof Operation.Put put && put.key().equals(FileKeys.pointer(file))) {
+                Pointer next = readPlanned(put);
+                Pointer locked = next.withLock(RolloutLock.ofRules(rollout, origin, next))
+                        .switchChange(rollout, false, number -> origin.sha256());
+                writes.add(Operation.Put.of(put.key(), locked.encode()));
+            } else if (!(each instanceof Operation.Put put
+                    && Promotion.all(file).contains(put.key()))) {
+                writes.add(each);
+            }
+        }
+        Operation.Txn all = new Operation.Txn(txn.compares(), writes, txn.otherwise());
+        return plan instanceof FilePlan.Publish made
+                ? new FilePlan.Publish(all, made.release(), made.open())
+                : new FilePlan.Move(all, ((FilePlan.Move) plan).stable());
+    }
+
+    /**
      * Extends the plan of a release, so that the other versions of its file are replaced by their copies whenever it becomes current.
      *
      * @param origin the pointer to which a rollback returns

@@ -54,6 +54,7 @@ public record Pointer(
     private static final int FORM_WITH_RULES = 2;
     private static final int FORM_HELD = 3;
     private static final int FORM_WITH_COPIES = 4;
+    private static final int FORM_WITH_RULE_SWITCH = 5;
     private static final Audience NOBODY = new Audience(Set.of(), List.of(), Map.of(), 0);
 
     /** A pointer without gray rules. */
@@ -144,22 +145,48 @@ public record Pointer(
      */
     public Pointer switchChange(long number, boolean applied, LongFunction<String> hashes) {
         RolloutLock lock = findLock(number).orElseThrow();
+        if (hasApplied(lock) == applied) return this;
         LongUnaryOperator next = applied ? lock::apply : lock::undo;
         long current = next.applyAsLong(stable);
-        if (current == stable) return this;
+        RuleSwitch rules = lock.rules();
+        RolloutLock own = rules == null ? hold : lock.with(new RuleSwitch(applied, gray));
         return new Pointer(
                 current,
                 latest,
-                current == 0 ? "" : hashes.apply(current),
+                current == stable ? sha256 : current == 0 ? "" : hashes.apply(current),
                 author,
                 timeMillis,
                 revision,
-                gray.stream()
-                        .map(each -> new GrayRule(
-                                each.name(), each.audience(), next.applyAsLong(each.release()), each.salt()))
-                        .toList(),
-                hold == null || hold.rollout() == number ? hold : hold.replaceReleases(next),
+                rules == null ? GrayRule.replaceReleases(gray, next) : rules.other(),
+                hold == null || hold.rollout() == number ? own : hold.replaceReleases(next),
                 second == null ? null : second.follow(current));
+    }
+
+    /** Returns whether all instances get the change of a lock. */
+    public boolean hasApplied(RolloutLock lock) {
+        RuleSwitch rules = lock.rules();
+        return rules == null ? stable == lock.release() : rules.applied();
+    }
+
+    /** Returns the rules on the other side of an open edit of a canary rule; none without such an edit. */
+    public List<GrayRule> listOtherRules() {
+        RuleSwitch rules = findRuleSwitch();
+        return rules == null ? List.of() : rules.other();
+    }
+
+    /** Returns the rules with an open edit of a canary rule, or without it. */
+    public List<GrayRule> listRules(boolean edited) {
+        RuleSwitch rules = findRuleSwitch();
+        return rules == null || rules.applied() == edited ? gray : rules.other();
+    }
+
+    /** Returns whether an edit of a canary rule is open. It has the first lock, because it is merged into no rollout. */
+    public boolean isEditingRules() {
+        return findRuleSwitch() != null;
+    }
+
+    private @Nullable RuleSwitch findRuleSwitch() {
+        return hold == null ? null : hold.rules();
     }
 
     /** Returns this pointer without the locks of these writes and rollouts, and with their changes undone or left as they are. */
@@ -191,15 +218,23 @@ public record Pointer(
      * stable release. In the cohort of a rollout, it is that version with the rollout's change.
      */
     public long releaseFor(InstanceSpec instance) {
-        long version = findCanaryRelease(instance).orElse(stable);
-        return hold != null && hold.cohort().contains(instance) ? hold.apply(version) : version;
+        if (hold != null && hold.cohort().contains(instance)) return findRelease(instance, hold, true);
+        return findCanaryRelease(instance).orElse(stable);
+    }
+
+    /** Returns the release that an instance gets with the change of a lock, or without it. */
+    public long findRelease(InstanceSpec instance, RolloutLock lock, boolean applied) {
+        if (lock.rules() != null)
+            return GrayRule.select(listRules(applied), instance).orElse(applied ? lock.release() : lock.former());
+        long version = hold != null && lock.rollout() == hold.rollout()
+                ? findCanaryRelease(instance).orElse(stable)
+                : releaseFor(instance);
+        return applied ? lock.apply(version) : lock.undo(version);
     }
 
     /** Returns the release of the first canary rule that matches an instance. */
     public OptionalLong findCanaryRelease(InstanceSpec instance) {
-        for (GrayRule rule : gray)
-            if (rule.audience().matches(instance, rule.salt())) return OptionalLong.of(rule.release());
-        return OptionalLong.empty();
+        return GrayRule.select(gray, instance);
     }
 
     /** Returns the number of the rollout that has locked the file; 0 if it is free, or only a checked write has locked it. */
@@ -218,9 +253,9 @@ public record Pointer(
         return hold != null && !hold.cohort().isEmpty();
     }
 
-    /** Whether every instance gets the stable release. */
+    /** Returns whether every instance gets the stable release, and no open edit of a canary rule tells them apart. */
     public boolean isSameForAll() {
-        return gray.isEmpty() && !hasCohort();
+        return gray.isEmpty() && !hasCohort() && !isEditingRules();
     }
 
     /** Returns the numbers of all releases that an instance gets, or may get from a rollout in progress. */
@@ -228,6 +263,7 @@ public record Pointer(
         Set<Long> numbers = new LinkedHashSet<>();
         if (stable > 0) numbers.add(stable);
         for (GrayRule rule : gray) numbers.add(rule.release());
+        for (GrayRule rule : listOtherRules()) numbers.add(rule.release());
         for (RolloutLock each : locks()) {
             if (each.release() > 0) numbers.add(each.release());
             if (each.former() > 0) numbers.add(each.former());
@@ -240,19 +276,26 @@ public record Pointer(
 
     /** Returns the stored form, which omits the revision. */
     public Bytes encode() {
-        boolean copies = second != null || (hold != null && !hold.copies().isEmpty());
+        int form = chooseForm();
         Encoder out = new Encoder(96)
-                .byteValue(
-                        copies ? FORM_WITH_COPIES : hold != null ? FORM_HELD : gray.isEmpty() ? FORM : FORM_WITH_RULES)
+                .byteValue(form)
                 .varint(stable)
                 .varint(latest)
                 .bytes(HexFormat.of().parseHex(sha256))
                 .text(author)
                 .varint(timeMillis);
-        if (hold != null || !gray.isEmpty()) GrayCodec.write(out, gray);
-        if (copies) locks().forEach(each -> each.writeWithCopies(out));
+        if (form != FORM) GrayCodec.write(out, gray);
+        RuleSwitch rules = findRuleSwitch();
+        if (rules != null) GrayCodec.write(out.bool(rules.applied()), rules.other());
+        if (form >= FORM_WITH_COPIES) locks().forEach(each -> each.writeWithCopies(out));
         else if (hold != null) hold.write(out);
         return out.toBytes();
+    }
+
+    private int chooseForm() {
+        if (hold == null) return gray.isEmpty() ? FORM : FORM_WITH_RULES;
+        if (isEditingRules()) return FORM_WITH_RULE_SWITCH;
+        return second == null && hold.copies().isEmpty() ? FORM_HELD : FORM_WITH_COPIES;
     }
 
     /**
@@ -261,25 +304,24 @@ public record Pointer(
      */
     public Pointer withoutAudiences() {
         if (isSameForAll()) return this;
-        List<GrayRule> rules = gray.stream()
+        RolloutLock lock = hold == null ? null : hold.with(Cohort.NOBODY);
+        RuleSwitch rules = findRuleSwitch();
+        if (lock != null && rules != null)
+            lock = lock.with(new RuleSwitch(rules.applied(), selectNobody(rules.other())));
+        return new Pointer(stable, latest, sha256, author, timeMillis, revision, selectNobody(gray), lock, second);
+    }
+
+    private static List<GrayRule> selectNobody(List<GrayRule> rules) {
+        return rules.stream()
                 .map(each -> new GrayRule(each.name(), NOBODY, each.release(), ""))
                 .toList();
-        return new Pointer(
-                stable,
-                latest,
-                sha256,
-                author,
-                timeMillis,
-                revision,
-                rules,
-                hold == null ? null : hold.with(Cohort.NOBODY),
-                second);
     }
 
     /** Returns the stored size of the canary rules and the rollout lock, which can list thousands of instances. */
     public int measureRules() {
         Encoder out = GrayCodec.write(new Encoder(hold == null ? 16 : 64), gray);
         if (hold != null) hold.write(out);
+        if (isEditingRules()) GrayCodec.write(out, listOtherRules());
         return out.size();
     }
 
@@ -292,8 +334,8 @@ public record Pointer(
     static Pointer decode(Bytes stored, long revision) {
         Decoder in = new Decoder(stored);
         int form = in.byteValue();
-        if (form < FORM || form > FORM_WITH_COPIES)
-            throw new MalformedException("pointer form: " + form + " (expected: 1..4)");
+        if (form < FORM || form > FORM_WITH_RULE_SWITCH)
+            throw new MalformedException("pointer form: " + form + " (expected: 1..5)");
         try {
             long stable = in.varint();
             long latest = in.varint();
@@ -301,7 +343,8 @@ public record Pointer(
             String author = in.text();
             long timeMillis = in.varint();
             List<GrayRule> gray = form == FORM ? List.of() : GrayCodec.read(in);
-            if (form == FORM_WITH_COPIES)
+            RuleSwitch rules = form == FORM_WITH_RULE_SWITCH ? new RuleSwitch(in.bool(), GrayCodec.read(in)) : null;
+            if (form >= FORM_WITH_COPIES)
                 return new Pointer(
                         stable,
                         latest,
@@ -310,8 +353,8 @@ public record Pointer(
                         timeMillis,
                         revision,
                         gray,
-                        RolloutLock.readWithCopies(in),
-                        in.remaining() > 0 ? RolloutLock.readWithCopies(in) : null);
+                        RolloutLock.readWithCopies(in, rules),
+                        in.remaining() > 0 ? RolloutLock.readWithCopies(in, null) : null);
             RolloutLock hold = form == FORM_HELD ? RolloutLock.read(in) : null;
             return new Pointer(stable, latest, sha256, author, timeMillis, revision, gray, hold);
         } catch (IllegalArgumentException e) {

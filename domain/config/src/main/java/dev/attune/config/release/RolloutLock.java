@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The lock of a rollout or of an open checked write on a file, with the release that it delivers and the instances that already get it.
@@ -17,8 +18,10 @@ import java.util.function.LongUnaryOperator;
  * @param former the previously current release, which a rollback restores; 0 for none
  * @param cohort the instances that get the release before all others; may be empty
  * @param copies maps each other version of the file, such as the release of a canary rule, to its copy with this change
+ * @param rules null unless the write edits a canary rule. Unless it releases that rule, {@code release} and {@code former} are then equal
  */
-public record RolloutLock(long rollout, long release, long former, Cohort cohort, Map<Long, Long> copies) {
+public record RolloutLock(
+        long rollout, long release, long former, Cohort cohort, Map<Long, Long> copies, @Nullable RuleSwitch rules) {
     /** The numbers of checked writes start here. Those of rollouts count from 1. */
     public static final long FIRST_WRITE = Directive.FIRST_WRITE;
 
@@ -27,11 +30,16 @@ public record RolloutLock(long rollout, long release, long former, Cohort cohort
         this(rollout, release, former, cohort, Map.of());
     }
 
+    /** Creates the lock of a write that edits no canary rule. */
+    public RolloutLock(long rollout, long release, long former, Cohort cohort, Map<Long, Long> copies) {
+        this(rollout, release, former, cohort, copies, null);
+    }
+
     public RolloutLock {
         copies = copies.isEmpty() ? Collections.emptyMap() : Collections.unmodifiableMap(new TreeMap<>(copies));
         if (rollout < 1) throw new IllegalArgumentException("rollout: " + rollout + " (expected: >= 1)");
         if (former < 0) throw new IllegalArgumentException("former: " + former + " (expected: >= 0)");
-        if (release < 0 || release == former)
+        if (release < 0 || (release == former && rules == null))
             throw new IllegalArgumentException("release: " + release + " (expected: >= 0 and not " + former + ")");
     }
 
@@ -47,21 +55,20 @@ public record RolloutLock(long rollout, long release, long former, Cohort cohort
 
     /** Returns a copy with another cohort. */
     public RolloutLock with(Cohort now) {
-        return new RolloutLock(rollout, release, former, now, copies);
+        return new RolloutLock(rollout, release, former, now, copies, rules);
     }
 
     /** Returns this lock for the rollout that takes over its write. */
     public RolloutLock passTo(long number) {
-        return new RolloutLock(number, release, former, cohort, copies);
+        return new RolloutLock(number, release, former, cohort, copies, rules);
     }
 
     /** Returns the lock of a write that leads from one pointer to the other. */
     public static RolloutLock between(long number, Pointer before, Pointer after) {
         Map<Long, Long> copies = new TreeMap<>();
         copies.put(before.stable(), after.stable());
-        for (GrayRule old : before.gray())
-            for (GrayRule next : after.gray())
-                if (old.name().equals(next.name())) copies.put(old.release(), next.release());
+        pairReleases(before.gray(), after.gray(), copies);
+        pairReleases(before.listOtherRules(), after.listOtherRules(), copies);
         RolloutLock old = before.hold();
         RolloutLock next = after.hold();
         if (old != null && next != null)
@@ -73,6 +80,27 @@ public record RolloutLock(long rollout, long release, long former, Cohort cohort
                 .removeIf(each ->
                         each.getKey() == before.stable() || each.getKey().equals(each.getValue()));
         return new RolloutLock(number, after.stable(), before.stable(), Cohort.NOBODY, copies);
+    }
+
+    private static void pairReleases(List<GrayRule> before, List<GrayRule> after, Map<Long, Long> pairs) {
+        for (GrayRule old : before)
+            for (GrayRule next : after) if (old.name().equals(next.name())) pairs.put(old.release(), next.release());
+    }
+
+    /** Returns the lock of an edit of a canary rule, for the pointer after it. */
+    public static RolloutLock ofRules(long number, Pointer before, Pointer after) {
+        Map<Long, Long> copies = before.stable() == after.stable() ? Map.of() : between(number, before, after).copies;
+        return new RolloutLock(
+                number, after.stable(), before.stable(), Cohort.NOBODY, copies, new RuleSwitch(true, before.gray()));
+    }
+
+    /** Returns whether the write leaves the current release as it is. */
+    public boolean changesOnlyRules() {
+        return release == former;
+    }
+
+    RolloutLock with(RuleSwitch now) {
+        return new RolloutLock(rollout, release, former, cohort, copies, now);
     }
 
     /** Returns the release that is this version with the change. */
@@ -91,7 +119,13 @@ public record RolloutLock(long rollout, long release, long former, Cohort cohort
     RolloutLock replaceReleases(LongUnaryOperator next) {
         Map<Long, Long> moved = new TreeMap<>();
         copies.forEach((from, to) -> moved.put(next.applyAsLong(from), next.applyAsLong(to)));
-        return new RolloutLock(rollout, next.applyAsLong(release), next.applyAsLong(former), cohort, moved);
+        return new RolloutLock(
+                rollout,
+                next.applyAsLong(release),
+                next.applyAsLong(former),
+                cohort,
+                moved,
+                rules == null ? null : rules.replaceReleases(next));
     }
 
     /** Returns this lock after another change has made one of its copies current. */
@@ -103,10 +137,10 @@ public record RolloutLock(long rollout, long release, long former, Cohort cohort
     }
 
     /** Returns this lock with only the copies that these rules need. */
-    RolloutLock retainCopies(List<GrayRule> rules) {
+    RolloutLock retainCopies(List<GrayRule> served) {
         Map<Long, Long> needed = new TreeMap<>(copies);
         needed.keySet()
-                .retainAll(rules.stream().map(each -> undo(each.release())).toList());
+                .retainAll(served.stream().map(each -> undo(each.release())).toList());
         return new RolloutLock(rollout, release, former, cohort, needed);
     }
 
@@ -116,11 +150,15 @@ public record RolloutLock(long rollout, long release, long former, Cohort cohort
         copies.forEach((from, to) -> out.varint(from).varint(to));
     }
 
-    static RolloutLock readWithCopies(Decoder in) {
-        RolloutLock lock = read(in);
+    /** @param rules those that the pointer has stored for this lock */
+    static RolloutLock readWithCopies(Decoder in, @Nullable RuleSwitch rules) {
+        long rollout = in.varint();
+        long release = in.varint();
+        long former = in.varint();
+        Cohort cohort = Cohort.read(in);
         Map<Long, Long> copies = new TreeMap<>();
         for (int left = in.count(2); left > 0; left--) copies.put(in.varint(), in.varint());
-        return new RolloutLock(lock.rollout, lock.release, lock.former, lock.cohort, copies);
+        return new RolloutLock(rollout, release, former, cohort, copies, rules);
     }
 
     void write(Encoder out) {

@@ -66,9 +66,11 @@ public record RolloutPlan(
             throw new IllegalArgumentException("files: " + files.size() + " (expected: 1.." + FILES_MAX + ")");
         TreeSet<String> names = new TreeSet<>();
         for (FileMove each : files) {
-            if ((each.before() == each.after()) != onlyRestarts(files, restarts))
-                throw new IllegalArgumentException(
-                        "after: " + each.after() + " (expected: equal to before exactly if the rollout only restarts)");
+            if (each.before() == each.after()
+                    ? files.size() > 1 && !onlyRestarts(files, restarts)
+                    : onlyRestarts(files, restarts))
+                throw new IllegalArgumentException("after: " + each.after()
+                        + " (expected: equal to before exactly if the rollout only restarts or edits a canary rule)");
             if (!names.add(each.file().toString()))
                 throw new IllegalArgumentException("files: " + each.file() + " twice (expected: once)");
             if (!each.file().environment().equals(files.get(0).file().environment()))
@@ -107,6 +109,11 @@ public record RolloutPlan(
                         && staged.undecided() == Strategy.Progressive.Undecided.PROCEED
                 ? RolloutKind.PROTECTED_WRITE
                 : RolloutKind.RELEASE;
+    }
+
+    /** Returns whether the rollout sets, changes or drops a canary rule. Only the lock of its file has the rules. */
+    public boolean changesOnlyRules() {
+        return files.get(0).before() == files.get(0).after() && !onlyRestarts(files, restarts);
     }
 
     private static boolean onlyRestarts(List<FileMove> files, RestartPlan restarts) {

@@ -139,6 +139,8 @@ public final class ImportSchemaChecker {
     private static Map<String, Long> listVariants(Pointer pointer) {
         Map<String, Long> releases = new HashMap<>();
         for (GrayRule rule : pointer.gray()) releases.put(", with canary rule " + rule.name(), rule.release());
+        for (GrayRule rule : pointer.listOtherRules())
+            releases.put(", with the edit of canary rule " + rule.name(), rule.release());
         RolloutLock hold = pointer.hold();
         if (hold != null && !hold.isOfWrite()) releases.put(", with rollout " + hold.rollout(), hold.release());
         return releases;

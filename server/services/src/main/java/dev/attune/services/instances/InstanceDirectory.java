@@ -60,8 +60,13 @@ public final class InstanceDirectory {
      * The instances to query.
      *
      * @param affectedBy only the instances that a change of these files would affect; empty for all
+     * @param rollout the rollout that makes that change; 0 for none
      */
-    public record Selection(InstanceScope scope, List<Coordinate> affectedBy) {
+    public record Selection(InstanceScope scope, List<Coordinate> affectedBy, long rollout) {
+        public Selection(InstanceScope scope, List<Coordinate> affectedBy) {
+            this(scope, affectedBy, 0);
+        }
+
         /** Selects all instances of an application, or of the environment if the application is empty. */
         public static Selection of(String environment, String application) {
             return new Selection(new InstanceScope(environment, application), List.of());
@@ -69,6 +74,10 @@ public final class InstanceDirectory {
 
         public Selection onlyAffectedBy(List<Coordinate> files) {
             return new Selection(scope, files);
+        }
+
+        public Selection byRollout(long number) {
+            return new Selection(scope, affectedBy, number);
         }
     }
 
@@ -255,7 +264,7 @@ public final class InstanceDirectory {
             Selection selection, InstanceQuery<R> query, List<InstanceRecord> records, ResultMemory<R> memory) {
         CompletableFuture<List<InstanceRecord>> selected = selection.affectedBy.isEmpty()
                 ? completedFuture(records)
-                : impact.findTouched(selection.affectedBy, records);
+                : impact.findTouched(selection.affectedBy, selection.rollout, records);
         return selected.thenApplyAsync(each -> memory.compact.apply(query.evaluate(each, memory::add)), workers);
     }
 

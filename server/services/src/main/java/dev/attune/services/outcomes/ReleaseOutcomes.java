@@ -191,6 +191,7 @@ public final class ReleaseOutcomes {
         if (pointer.gray().stream().anyMatch(rule -> rule.release() == release.number)) return State.GRAY;
         if (release.gray)
             return pointer.locks().stream().anyMatch(lock -> lock.undo(release.number) != release.number)
+                            || pointer.listRules(true).stream().anyMatch(rule -> rule.release() == release.number)
                     ? State.PENDING
                     : State.GRAY;
         // Copies are stored with their write, so they do not show what became of it.

@@ -132,7 +132,12 @@ final class VersionMerger {
         if (next == null) return Optional.empty();
         FileCopier copier = new FileCopier(edit, snapshot.readLayers(origin), next);
         if (lock != null && !copier.copyRollout(lock)) return Optional.empty();
-        origin.gray().forEach(copier::copyRule);
+        // A rule that is being released shares the version of its rollout, and an unedited one is on both sides of an
+        // edit.
+        Set<Long> copied = new HashSet<>(lock == null ? Set.of() : Set.of(lock.release()));
+        for (GrayRule each : origin.gray()) if (copied.add(each.release())) copier.copyRule(each);
+        if (lock != null && lock.changesOnlyRules())
+            for (GrayRule each : origin.listOtherRules()) if (copied.add(each.release())) copier.copyRule(each);
         return Optional.of(copier.copies);
     }
 
@@ -196,6 +201,7 @@ final class VersionMerger {
         boolean copyRollout(RolloutLock lock) {
             FileLayers.Version rollout = layers.findRollout().orElseThrow();
             if (rollout.keys().isWholeFile() || written.overlaps(rollout.keys()) || revertsRollout(lock)) return false;
+            if (lock.changesOnlyRules()) return true;
             Optional<MergedCopy> copy = copy(rollout);
             copy.ifPresent(copies::add);
             return copy.isPresent();

@@ -188,7 +188,8 @@ final class Enrolment {
                 : Selection.of(record.environment(), "")
                         .onlyAffectedBy(record.plan().files().stream()
                                 .map(FileMove::file)
-                                .toList());
+                                .toList())
+                        .byRollout(record.number());
         return directory.query(affected, new InstanceQuery.Ids(), ReadLevel.LINEARIZABLE);
     }
 

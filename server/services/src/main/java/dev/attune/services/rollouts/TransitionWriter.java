@@ -285,18 +285,21 @@ final class TransitionWriter {
                 new ReleaseMetadata(next.plan().author(), "", clock.millis(), ReleaseMetadata.ANY_BASE, next.number());
         RolloutLock lock = pointer.findLock(next.number())
                 .orElseGet(() -> RolloutLock.of(next.number(), file.after(), file.before()));
+        boolean committed = next.phase() == Phase.COMMITTED;
         Pointer moved = pointer.withLock(lock.with(cohort.apply(lock.cohort())))
-                .switchChange(next.number(), move.stable() == file.after(), number -> readRelease(move.file(), number)
-                        .release()
-                        .sha256());
+                .switchChange(
+                        next.number(),
+                        committed || next.phase() == Phase.DO_COMMIT,
+                        number -> readRelease(move.file(), number).release().sha256());
         if (move.rollout() == 0) moved = moved.withoutLock(next.number());
         Operation.Txn txn =
                 FilePlanner.moveHeld(move.file(), pointer, moved, metadata).transaction();
         List<Operation> writes = new ArrayList<>(txn.then());
-        if (moved.hold() == null && moved.stable() != move.stable()) {
-            // The history must show that the merged release is current, and not that of the record.
+        boolean releasesRule = committed && lock.rules() != null && !lock.changesOnlyRules();
+        if (moved.hold() == null && (moved.stable() != move.stable() || releasesRule)) {
+            // The history must show that the release of a rule is current, or a merged one instead of that of the
+            // record.
             StoredRelease current = readRelease(move.file(), moved.stable());
-            boolean committed = next.phase() == Phase.COMMITTED;
             if (current.gray() || committed)
                 writes.add(Promotion.plan(
                         move.file(),

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -226,21 +225,25 @@ final class ApplicationState {
 
     /** Returns the releases that this instance would get instead of the stable ones after the rollout's switch. */
     CanarySelection selectionAfter(InstanceSpec instance, long rollout) {
-        return selectLocked(instance, rollout, RolloutLock::apply);
+        return selectLocked(instance, rollout, true);
     }
 
     /** Returns the releases that this instance would get instead of the stable ones after a rollback of the lock's holder. */
     CanarySelection selectionBefore(InstanceSpec instance, long lock) {
-        return selectLocked(instance, lock, RolloutLock::undo);
+        return selectLocked(instance, lock, false);
     }
 
-    private CanarySelection selectLocked(InstanceSpec instance, long lock, BiFunction<RolloutLock, Long, Long> side) {
+    private CanarySelection selectLocked(InstanceSpec instance, long lock, boolean applied) {
         Map<Coordinate, Long> chosen = new HashMap<>(selection(instance).releases());
         held.forEach((file, locked) -> locked.pointer()
                 .findLock(lock)
-                .ifPresent(found ->
-                        chosen.put(file, side.apply(found, locked.pointer().releaseFor(instance)))));
+                .ifPresent(found -> chosen.put(file, locked.pointer().findRelease(instance, found, applied))));
         return new CanarySelection(chosen);
+    }
+
+    /** Returns whether a lock is that of an edit of a canary rule which gives an instance no other content. */
+    boolean isOutsideRuleEdit(InstanceSpec instance, long lock) {
+        return held.values().stream().anyMatch(each -> each.isOutsideRuleEdit(instance, lock));
     }
 
     /** Returns the revision at which the files with this lock last changed for an instance; 0 if no file has it. */
@@ -280,8 +283,7 @@ final class ApplicationState {
             if (last == null
                     || old == null
                     || !old.cohort().equals(each.cohort())
-                    || (last.stable() == old.release()) != (next.pointer.stable() == each.release()))
-                return each.rollout();
+                    || last.hasApplied(old) != next.pointer.hasApplied(each)) return each.rollout();
         }
         return 0;
     }

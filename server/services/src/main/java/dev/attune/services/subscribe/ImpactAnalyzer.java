@@ -43,12 +43,18 @@ public final class ImpactAnalyzer {
 
     /** Completes with the instances that any of these files of one environment would affect. */
     public CompletableFuture<List<InstanceRecord>> findTouched(List<Coordinate> files, List<InstanceRecord> instances) {
+        return findTouched(files, 0, instances);
+    }
+
+    /** @param rollout the rollout that changes the files; 0 for none. If it edits a canary rule, it affects only some of their readers */
+    public CompletableFuture<List<InstanceRecord>> findTouched(
+            List<Coordinate> files, long rollout, List<InstanceRecord> instances) {
         Map<String, List<InstanceRecord>> byApplication = new TreeMap<>();
         for (InstanceRecord each : instances)
             byApplication
                     .computeIfAbsent(each.spec().application(), name -> new ArrayList<>())
                     .add(each);
-        Search search = new Search(files);
+        Search search = new Search(files, rollout);
         CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
         for (Map.Entry<String, List<InstanceRecord>> each : byApplication.entrySet())
             done = done.thenCompose(previous -> search.visit(each.getKey(), each.getValue()));
@@ -61,13 +67,15 @@ public final class ImpactAnalyzer {
      */
     private final class Search {
         private final List<Coordinate> files;
+        private final long rollout;
         private final String environment;
         private final Set<String> owners = new TreeSet<>();
         private final List<InstanceRecord> touched = new ArrayList<>();
         private long revision;
         private long bytesInTurn;
 
-        Search(List<Coordinate> files) {
+        Search(List<Coordinate> files, long rollout) {
+            this.rollout = rollout;
             this.files = files;
             environment = files.get(0).environment();
             files.forEach(each -> owners.add(each.application()));
@@ -95,7 +103,7 @@ public final class ImpactAnalyzer {
             revision = read.revision();
             return CompletableFuture.runAsync(
                     () -> {
-                        touched.addAll(selectTouched(files, application, read, instances));
+                        touched.addAll(selectTouched(files, rollout, application, read, instances));
                         read.files().forEach(file -> file.releases().values().forEach(Loaded::evict));
                     },
                     cache.executorFor(read.parsedBytes(), endsTurn ? workers : Runnable::run));
@@ -103,7 +111,11 @@ public final class ImpactAnalyzer {
     }
 
     private List<InstanceRecord> selectTouched(
-            List<Coordinate> files, String application, ApplicationReader.Result read, List<InstanceRecord> instances) {
+            List<Coordinate> files,
+            long rollout,
+            String application,
+            ApplicationReader.Result read,
+            List<InstanceRecord> instances) {
         List<Coordinate> used = files.stream()
                 .filter(file -> read.applications().contains(file.application()))
                 .toList();
@@ -114,6 +126,7 @@ public final class ImpactAnalyzer {
         List<InstanceRecord> touched = new ArrayList<>();
         long knownBytes = 0;
         for (InstanceRecord each : instances) {
+            if (rollout != 0 && state.isOutsideRuleEdit(each.spec().toSpec(), rollout)) continue;
             LookupKey lookup = LookupKey.of(state, each);
             if (!known.containsKey(lookup)) knownBytes += lookup.selection().estimateBytes();
             if (known.computeIfAbsent(lookup, same -> used.stream().anyMatch(file -> touches(state, file, lookup))))

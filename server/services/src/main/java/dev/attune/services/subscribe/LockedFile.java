@@ -1,8 +1,10 @@
 package dev.attune.services.subscribe;
 
+import dev.attune.config.release.GrayRule;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.model.config.FileContent;
+import dev.attune.model.config.InstanceSpec;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -39,25 +41,55 @@ final class LockedFile {
     /** Returns the release that the subscribers with this selection would get if the holders of these locks were rolled back. */
     long findReleaseWithout(Collection<Long> locks, CanarySelection selection) {
         long version = selection.releases().getOrDefault(entry.file(), pointer.stable());
-        for (RolloutLock each : pointer.locks()) if (locks.contains(each.rollout())) version = each.undo(version);
+        for (RolloutLock each : pointer.locks())
+            if (locks.contains(each.rollout()))
+                version = each.rules() == null
+                        ? each.undo(version)
+                        : selection.unedited().getOrDefault(entry.file(), version);
         return version;
     }
 
     /** Returns whether the subscribers with this selection get the change of a lock. */
     boolean delivers(RolloutLock lock, CanarySelection selection) {
-        long version = findReleaseWithout(List.of(), selection);
-        return lock.undo(version) != version;
+        return findReleaseWithout(List.of(lock.rollout()), selection) != findReleaseWithout(List.of(), selection);
+    }
+
+    boolean isOutsideRuleEdit(InstanceSpec instance, long number) {
+        return pointer.findLock(number)
+                .filter(lock -> lock.rules() != null)
+                .filter(lock -> findDigest(pointer.findRelease(instance, lock, true))
+                        .equals(findDigest(pointer.findRelease(instance, lock, false))))
+                .isPresent();
+    }
+
+    private String findDigest(long release) {
+        Loaded loaded = entry.releases().get(release);
+        return loaded == null ? "" : loaded.parsed().content().sha256();
     }
 
     /** Returns the hash of a lock's change. Keys and lines that are the same before and after it cancel out. */
     long hashChange(RolloutLock lock) {
         return hashes.computeIfAbsent(lock.rollout(), number -> {
+            if (lock.changesOnlyRules())
+                return hash(sumRules(true) - sumRules(false), entry.file().toString());
             long keys = sum(lock.release(), LockedFile::sumKeys) - sum(lock.former(), LockedFile::sumKeys);
             long change = keys != 0
                     ? keys
                     : sum(lock.release(), LockedFile::sumLines) - sum(lock.former(), LockedFile::sumLines);
             return hash(change, entry.file().toString());
         });
+    }
+
+    /** Counts of each rule only what it adds to the current release, because that is what a merged write leaves alone. */
+    private long sumRules(boolean edited) {
+        long current = sum(pointer.stable(), LockedFile::sumLines);
+        long sum = 0;
+        List<GrayRule> rules = pointer.listRules(edited);
+        for (int i = 0; i < rules.size(); i++) {
+            GrayRule rule = rules.get(i);
+            sum += hash(i, rule.name() + " " + rule.audience()) + sum(rule.release(), LockedFile::sumLines) - current;
+        }
+        return sum;
     }
 
     private long sum(long release, ToLongFunction<FileContent> parts) {

@@ -19,7 +19,7 @@ import { UndoDialog } from "./undo-dialog";
 /** Further changed keys are only counted. */
 const KEYS_MAX = 5;
 
-const UNDOABLE = ["release", "rollback", "delete", "canary-release"];
+const UNDOABLE = ["release", "rollback", "delete", "canary-set", "canary-change", "canary-drop", "canary-release"];
 
 const TONES: Record<string, Tone> = {
   released: "done",

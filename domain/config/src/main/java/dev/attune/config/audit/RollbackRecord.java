@@ -19,8 +19,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeMillis epoch milliseconds
  * @param byRollout whether it starts a rollout, whose end stores its {@link WriteResult}
+ * @param rule null unless it takes back writes of a canary rule. It then has no files
  */
-public record RollbackRecord(String author, long timeMillis, boolean byRollout, List<Entry> files) {
+public record RollbackRecord(
+        String author,
+        long timeMillis,
+        boolean byRollout,
+        List<Entry> files,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Rule rule) {
     /** Further files of a rollback are not recorded. */
     public static final int FILES_MAX = 1_000;
 
@@ -37,6 +43,17 @@ public record RollbackRecord(String author, long timeMillis, boolean byRollout, 
             long after,
             Reversal reversal,
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Long> passed) {}
+
+    /**
+     * The rollback of a canary rule.
+     *
+     * @param write the revision of the write that it undoes; 0 if it drops the rule, which takes back every write that has set it
+     */
+    public record Rule(Coordinate file, String name, long write) {}
+
+    public RollbackRecord(String author, long timeMillis, boolean byRollout, List<Entry> files) {
+        this(author, timeMillis, byRollout, files, null);
+    }
 
     public RollbackRecord {
         files = List.copyOf(files);

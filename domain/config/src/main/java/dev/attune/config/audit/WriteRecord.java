@@ -65,6 +65,7 @@ public record WriteRecord(
      * @param after the release that they get; 0 for none
      * @param rule the name of the canary rule; null for an edit of the file itself
      * @param keys the changed keys of a refused write, which has no release to compare; otherwise null
+     * @param step null unless the write set, changed or dropped a canary rule; also if that is too large, or an earlier release recorded it
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Edit(
@@ -73,9 +74,25 @@ public record WriteRecord(
             long before,
             long after,
             @Nullable String rule,
-            @Nullable List<String> keys) {
+            @Nullable List<String> keys,
+            @Nullable RuleStep step) {
+        public Edit(
+                Coordinate file,
+                Action action,
+                long before,
+                long after,
+                @Nullable String rule,
+                @Nullable List<String> keys) {
+            this(file, action, before, after, rule, keys, null);
+        }
+
         public Edit(Coordinate file, Action action, long before, long after) {
             this(file, action, before, after, null, null);
+        }
+
+        /** Returns whether the edit sets, changes or drops a canary rule, and so leaves the current release alone. */
+        public boolean changesOnlyRule() {
+            return rule != null && action != Action.CANARY_RELEASE;
         }
     }
 }

@@ -323,6 +323,19 @@ public final class FilePlanner {
         return Pointer.decode(pointer.value(), 0);
     }
 
+    /** Returns the pointer that a plan stores, which must change its file. */
+    public static Pointer readPlanned(Coordinate file, FilePlan plan) {
+        return readPlanned(findPointerWrite(file, plan));
+    }
+
+    private static Operation.Put findPointerWrite(Coordinate file, FilePlan plan) {
+        Bytes key = FileKeys.pointer(file);
+        return (Operation.Put) plan.transaction().then().stream()
+                .filter(each -> each instanceof Operation.Put one && one.key().equals(key))
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** Adds a lock to the planned write of a pointer. */
     public static Operation lock(Operation.Put pointer, RolloutLock lock) {
         return Operation.Put.of(
@@ -336,18 +349,14 @@ public final class FilePlanner {
      */
     public static FilePlan defer(Coordinate file, Pointer origin, FilePlan plan, long rollout) {
         Operation.Txn txn = plan.transaction();
-        List<Operation> writes = new ArrayList<>();
-        for (Operation each : txn.then()) {
-            if (each instanceof Operation.Put put && put.key().equals(FileKeys.pointer(file))) {
-                Pointer next = readPlanned(put);
-                Pointer locked = next.withLock(RolloutLock.ofRules(rollout, origin, next))
-                        .switchChange(rollout, false, number -> origin.sha256());
-                writes.add(Operation.Put.of(put.key(), locked.encode()));
-            } else if (!(each instanceof Operation.Put put
-                    && Promotion.all(file).contains(put.key()))) {
-                writes.add(each);
-            }
-        }
+        Operation.Put put = findPointerWrite(file, plan);
+        Pointer next = readPlanned(put);
+        Pointer locked = next.withLock(RolloutLock.ofRules(rollout, origin, next))
+                .switchChange(rollout, false, number -> origin.sha256());
+        List<Operation> writes = new ArrayList<>(txn.then());
+        writes.set(writes.indexOf(put), Operation.Put.of(put.key(), locked.encode()));
+        writes.removeIf(
+                each -> each instanceof Operation.Put one && Promotion.all(file).contains(one.key()));
         Operation.Txn all = new Operation.Txn(txn.compares(), writes, txn.otherwise());
         return plan instanceof FilePlan.Publish made
                 ? new FilePlan.Publish(all, made.release(), made.open())
@@ -364,11 +373,7 @@ public final class FilePlanner {
             Coordinate file, Pointer origin, FilePlan plan, List<MergedCopy> copies, ReleaseMetadata metadata) {
         Operation.Txn txn = plan.transaction();
         List<Operation> writes = new ArrayList<>(txn.then());
-        Bytes key = FileKeys.pointer(file);
-        Operation.Put put = (Operation.Put) writes.stream()
-                .filter(each -> each instanceof Operation.Put one && one.key().equals(key))
-                .findFirst()
-                .orElseThrow();
+        Operation.Put put = findPointerWrite(file, plan);
         Pointer planned = readPlanned(put);
         long own = plan instanceof FilePlan.Publish ? planned.latest() : planned.stable();
         String sha256 = plan instanceof FilePlan.Publish made ? made.release().sha256() : planned.sha256();
@@ -395,7 +400,7 @@ public final class FilePlanner {
         next = next.withLock(lock);
         if (metadata.rollout() == 0)
             next = next.switchChange(lock.rollout(), true, number -> sha256).withoutLock(lock.rollout());
-        writes.set(writes.indexOf(put), Operation.Put.of(key, next.encode()));
+        writes.set(writes.indexOf(put), Operation.Put.of(put.key(), next.encode()));
         Operation.Txn all = new Operation.Txn(List.copyOf(compares), writes, txn.otherwise());
         return plan instanceof FilePlan.Publish made
                 ? new FilePlan.Publish(all, made.release(), made.open())

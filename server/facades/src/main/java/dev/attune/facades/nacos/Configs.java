@@ -169,7 +169,7 @@ final class Configs {
                 WriteOptions edit = createEdit(caller, file, wanted);
                 if (wanted.betaAddresses().isEmpty())
                     publisher.publish(caller, file, text, edit).delivery().await(CLIENT_TIMEOUT.toMillis());
-                else canaries.put(caller, file, beta(wanted.betaAddresses()), text, edit);
+                else canaries.put(caller, file, beta(wanted.betaAddresses()), text, edit.withoutCanary());
             } catch (InvalidDocumentException e) {
                 throw addCommand(file, e);
             }
@@ -225,7 +225,7 @@ final class Configs {
     /** Ends the beta release. Succeeds if there is none. */
     void endBeta(Principal caller, ConfigKey key) {
         Coordinate file = locate(caller, key, ReadLevel.LINEARIZABLE);
-        found(() -> canaries.drop(caller, file, BETA, WriteOptions.because("")));
+        found(() -> canaries.drop(caller, file, BETA, WriteOptions.because("").withoutCanary()));
     }
 
     Optional<BetaRelease> readBeta(Principal caller, ConfigKey key) {

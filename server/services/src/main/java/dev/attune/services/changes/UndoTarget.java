@@ -1,5 +1,6 @@
 package dev.attune.services.changes;
 
+import dev.attune.config.audit.RuleStep;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeFlow;
@@ -23,9 +24,24 @@ import org.jspecify.annotations.Nullable;
  * @param name names it in the default message of the undo, as in {@code write 57}
  * @param revision null if it was named by its change or rollout
  * @param rollout its rollout, while that is in progress; otherwise 0
+ * @param rule null unless it has set, changed or dropped a canary rule. Its move then has the releases of that rule's instances
  */
 public record UndoTarget(
-        String name, @Nullable Long revision, String author, String message, List<FileMove> moves, long rollout) {
+        String name,
+        @Nullable Long revision,
+        String author,
+        String message,
+        List<FileMove> moves,
+        long rollout,
+        @Nullable Rule rule) {
+    /** @param isLast whether it is the last write of its file, and no undo itself. Approvals and freezes do not apply to the undo of that one */
+    public record Rule(RuleStep step, boolean isLast) {}
+
+    public UndoTarget(
+            String name, @Nullable Long revision, String author, String message, List<FileMove> moves, long rollout) {
+        this(name, revision, author, message, moves, rollout, null);
+    }
+
     public UndoTarget {
         List<FileMove> changed =
                 moves.stream().filter(each -> each.before() != each.after()).toList();
@@ -57,6 +73,11 @@ public record UndoTarget(
         if (ended && rollout.phase() != Phase.COMMITTED)
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "Only a completed rollout can be rolled back.");
         RolloutPlan plan = rollout.plan();
+        if (ended && plan.changesOnlyRules())
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "This rollout has edited a canary rule. To undo that, run: attune rollback " + plan.environment()
+                            + " --write N");
         if (!plan.kind().changesFiles())
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "This rollout changed no file.");
 
@@ -71,7 +92,9 @@ public record UndoTarget(
 
     /** Returns the part of the write that is not undone yet. */
     public UndoTarget selectRemaining(EditResolver resolver) {
-        return rollout > 0 ? this : new UndoTarget(name, revision, author, message, resolver.selectRemaining(moves), 0);
+        return rollout > 0 || rule != null
+                ? this
+                : new UndoTarget(name, revision, author, message, resolver.selectRemaining(moves), 0);
     }
 
     List<FileEdit> toEdits() {

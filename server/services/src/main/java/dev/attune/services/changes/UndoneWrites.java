@@ -3,6 +3,7 @@ package dev.attune.services.changes;
 import dev.attune.api.ApiValues;
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.config.audit.RollbackRecord;
+import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
@@ -13,8 +14,10 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.outcomes.WriteResults;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +35,8 @@ public final class UndoneWrites {
     private final RolloutIndexCache rollouts;
     private final StoreView view;
     private final Map<Coordinate, FileRollbacks> byFile = new HashMap<>();
+    // Oldest first.
+    private final Deque<Map.Entry<RollbackRecord.Rule, HistoryPage.Undo>> ofRules = new ArrayDeque<>();
 
     /** @param sinceMillis the time of the oldest write that will be looked up */
     public UndoneWrites(
@@ -66,17 +71,39 @@ public final class UndoneWrites {
 
     private void addIfReleased(String environment, KeyValue stored) {
         RollbackRecord record = RollbackRecord.decode(stored.value());
-        if (!record.files().get(0).file().environment().equals(environment)) return;
+        RollbackRecord.Rule rule = record.rule();
+        if (!(rule == null ? record.files().get(0).file() : rule.file())
+                .environment()
+                .equals(environment)) return;
 
         boolean released = WriteResults.read(view, environment, stored.createRevision(), 0)
                 .map(result -> result.outcome() == WriteResult.Outcome.RELEASED)
                 .orElse(!record.byRollout());
         if (!released) return;
+        if (rule != null)
+            ofRules.addFirst(Map.entry(
+                    rule,
+                    new HistoryPage.Undo(
+                            record.author(), ApiValues.time(record.timeMillis()), stored.createRevision())));
 
         for (RollbackRecord.Entry each : record.files())
             byFile.computeIfAbsent(each.file(), file -> new FileRollbacks(store, rollouts, view, file))
                     .addOlder(new FileRollbacks.Rollback(
                             stored.createRevision(), record.author(), record.timeMillis(), each));
+    }
+
+    /** Returns the rollback that has undone the released write of a canary rule at this revision. */
+    public Optional<HistoryPage.Undo> findOfRule(long revision, WriteRecord.Edit edit) {
+        boolean sets = edit.action() != WriteRecord.Action.CANARY_DROP;
+        return ofRules.stream()
+                .filter(each -> each.getKey().file().equals(edit.file())
+                        && each.getKey().name().equals(edit.rule()))
+                .filter(each -> each.getKey().write() == revision
+                        || (each.getKey().write() == 0
+                                && sets
+                                && each.getValue().revision() > revision))
+                .map(Map.Entry::getValue)
+                .findFirst();
     }
 
     /** Returns the rollback that has undone the last of the files of a released write; empty while one of them stays. */

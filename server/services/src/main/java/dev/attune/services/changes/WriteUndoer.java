@@ -9,6 +9,7 @@ import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.services.audit.Audit;
@@ -22,6 +23,7 @@ import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.BatchQueries;
 import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.UndoneEmergencies;
@@ -39,6 +41,7 @@ public final class WriteUndoer {
     private final BatchQueries queries;
     private final ChangeService changes;
     private final ChangeRollback rollback;
+    private final RuleUndoer rules;
     private final Audit audit;
 
     /**
@@ -60,19 +63,24 @@ public final class WriteUndoer {
         this.queries = new BatchQueries(pipeline);
         this.changes = changes;
         this.rollback = new ChangeRollback(store, pipeline, audit);
+        this.rules = new RuleUndoer(pipeline, audit);
         this.audit = audit;
     }
 
     public UndoPlan preview(Principal caller, UndoTarget target) {
         ReleaseMetadata metadata = toMetadata(caller, target, "", false);
-        List<FileEdit> permitted = RollbackRules.selectPermitted(caller, target.toEdits());
+
         return transactions.run(view -> {
             List<RollbackPlan.File> files = compare(view, caller, target, metadata);
             if (target.rollout() > 0)
                 return new UndoPlan(
                         target.revision(), target.author(), target.message(), files, target.rollout(), List.of(), null);
 
-            String restriction = queries.findRestriction(view, new Batch(permitted, metadata, Clearance.UNDO));
+            Batch whole = target.rule() == null
+                    ? new Batch(target.toEdits(), metadata, Clearance.UNDO)
+                    : rules.plan(view, target, metadata);
+            List<FileEdit> permitted = RollbackRules.selectPermitted(caller, whole.edits());
+            String restriction = queries.findRestriction(view, new Batch(permitted, metadata, whole.clearance()));
             Set<Long> ended = queries.findOverlappingRollouts(view, new Batch(permitted, metadata, Clearance.FULL));
             return new UndoPlan(
                     target.revision(), target.author(), target.message(), files, null, List.copyOf(ended), restriction);
@@ -98,7 +106,7 @@ public final class WriteUndoer {
                     .filter(name -> caller.rights().allows(Verb.READ, environment, name, ""))
                     .toList();
             RollbackDiff.Side earlier = RollbackDiff.Side.read(file, move.before());
-            if (target.rollout() > 0) {
+            if (target.rollout() > 0 || target.rule() != null) {
                 diff.add(file, RollbackDiff.Side.read(file, move.after()), earlier, visible, List.of());
             } else {
                 FileEdit undo = FileEdit.undo(move.file(), move.before(), move.after());
@@ -141,7 +149,18 @@ public final class WriteUndoer {
         });
     }
 
+    /** Works like {@link #release}, for the write of a canary rule. */
+    public DeliveryStatus releaseRule(Principal caller, UndoTarget target, Options options) {
+        RollbackRules.requirePermissions(caller, target.toEdits(), options.emergency);
+        return transactions.run(view -> rules.release(
+                view, target, toMetadata(caller, target, options.message, options.emergency), options.strategy));
+    }
+
     public Change submit(Principal caller, String environment, UndoTarget target, String message) {
+        if (target.rule() != null)
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "To request an earlier canary rule again, use: attune canary set --submit");
         ReleaseMetadata metadata = toMetadata(caller, target, message, false);
         List<ChangeService.Text> texts = transactions.run(view -> target.toEdits().stream()
                 .map(each -> toText(view, each, metadata))

@@ -1,6 +1,8 @@
 package dev.attune.services.delivery;
 
+import dev.attune.config.release.Pointer;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.InstanceSpec;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.instances.ConnectedReaders;
@@ -9,8 +11,11 @@ import dev.attune.services.instances.InstanceQuery;
 import dev.attune.services.keyspace.StoreView;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Finds the applications that use the files of a write. Thread-safe; blocks. */
 record AffectedApplications(InstanceDirectory instances) {
@@ -31,6 +36,25 @@ record AffectedApplications(InstanceDirectory instances) {
     /** Returns the applications whose connected instances get one of the files. */
     SortedSet<String> listConnected(StoreView view, List<Coordinate> files) {
         return new TreeSet<>(listReaders(view, files).keySet());
+    }
+
+    /** Returns the readers of a file with only those listening instances that get another release from its next pointer. */
+    Map<String, ConnectedReaders> selectListeners(
+            StoreView view, Map<String, ConnectedReaders> all, FileSnapshot file, Pointer next) {
+        Map<String, ConnectedReaders> selected = new TreeMap<>(all);
+        selected.replaceAll((application, readers) -> {
+            if (readers.listening().isEmpty()) return readers;
+            Set<String> changed =
+                    Futures.await(instances.list(file.file().environment(), application, view.level())).value().stream()
+                            .map(each -> each.spec().toSpec())
+                            .filter(each ->
+                                    next.releaseFor(each) != file.present().releaseFor(each))
+                            .map(InstanceSpec::id)
+                            .filter(readers.listening()::contains)
+                            .collect(Collectors.toSet());
+            return new ConnectedReaders(readers.voters(), changed, readers.others());
+        });
+        return selected;
     }
 
     /** Returns the connected instances that get one of the files, by application. */

@@ -60,8 +60,7 @@ final class CanaryChoice {
             boolean restarts) {
         // The real vote refuses the write. If it does not, this one was no reason to skip the stage.
         if (votes.findObjection().isPresent()) return Optional.empty();
-        Map<String, Integer> instances = new TreeMap<>(votes.agreed());
-        votes.others().forEach(each -> instances.merge(each.application(), 1, Integer::sum));
+        Map<String, Integer> instances = countVoters(votes);
         connected.keySet().forEach(each -> instances.putIfAbsent(each, 0));
         List<String> gaps = new ArrayList<>();
         for (Map.Entry<String, Integer> each : instances.entrySet()) {
@@ -82,6 +81,21 @@ final class CanaryChoice {
         int more = gaps.size() - APPLICATIONS_NAMED;
         return Optional.of(String.join("; ", gaps.subList(0, Math.min(gaps.size(), APPLICATIONS_NAMED)))
                 + (more > 0 ? "; and " + more + " more" : ""));
+    }
+
+    /** Returns whether a write that nobody objects to reaches at most one instance of each application. */
+    static boolean reachesTooFew(FleetTally votes, Map<String, ConnectedReaders> connected) {
+        Map<String, Integer> instances = countVoters(votes);
+        connected.forEach((application, readers) ->
+                instances.merge(application, readers.listening().size(), Integer::sum));
+        return votes.findObjection().isEmpty()
+                && instances.values().stream().allMatch(count -> count < ConnectedReaders.COMPARED_MIN);
+    }
+
+    private static Map<String, Integer> countVoters(FleetTally votes) {
+        Map<String, Integer> instances = new TreeMap<>(votes.agreed());
+        votes.others().forEach(each -> instances.merge(each.application(), 1, Integer::sum));
+        return instances;
     }
 
     private Optional<String> findGap(String application, ConnectedReaders readers) {

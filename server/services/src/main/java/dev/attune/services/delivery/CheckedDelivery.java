@@ -154,6 +154,7 @@ public final class CheckedDelivery implements InstanceDelivery {
         if (undoable.isEmpty()) return new PreparedWrite(plan, writes, DeliveryStatus.NONE);
         ProposedWrite proposal = ProposedWrite.of(writes.operations(), view.revision());
         WriteVotes.Ballot ballot = new WriteVotes.Ballot(view, order, scope, undoable.get(), proposal);
+        if (plan.editsRule() && !store.allowsCurrentFormat()) return prepareWithoutLock(ballot, writes);
         if (canary != null) {
             Optional<String> obstacle = findObstacleToCanary(ballot, canary);
             if (obstacle.isEmpty()) return prepareCanary(ballot);
@@ -163,7 +164,7 @@ public final class CheckedDelivery implements InstanceDelivery {
                 .describeException()
                 .ifPresent(why -> RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + why));
         boolean votesInRollout = order.strategy() == WriteStrategy.ATOMIC || proposal.measure() > PROPOSAL_BYTES_MAX;
-        if (votesInRollout && plan.allowsRollout()) {
+        if (votesInRollout) {
             view.beforeWaiting();
             votes.warnOfUnannounced(view, scope);
             return rollouts.prepare(view, order, scope, writes);
@@ -197,6 +198,13 @@ public final class CheckedDelivery implements InstanceDelivery {
         // The stage gives every affected application a canary, also one whose traffic would not justify it.
         turn.awaitApplications();
         WriteVotes.DryRunResult result = votes.runDry(ballot.scope(), ballot.proposal(), view.revision());
+        if (plan.editsRule()) {
+            FileSnapshot file = plan.files().get(0);
+            readers = canaries.applications()
+                    .selectListeners(view, readers, file, ballot.proposal().readPointer(file.file()));
+            if (CanaryChoice.reachesTooFew(result.votes(), readers))
+                return Optional.of("the rule changes the values of fewer than two instances");
+        }
         Optional<String> obstacle = choice.findObstacle(
                 result.votes(),
                 result.forecasts(),
@@ -207,6 +215,19 @@ public final class CheckedDelivery implements InstanceDelivery {
         if (readers.values().stream().anyMatch(ConnectedReaders::needsListeners))
             RequestWarnings.addDeliveryNote(ProtectedWrites.NON_VOTERS);
         return Optional.empty();
+    }
+
+    /** Nodes of the last release cannot read the lock of a canary rule, so its edit gets only the vote. */
+    private PreparedWrite prepareWithoutLock(WriteVotes.Ballot ballot, PlannedWrites writes) {
+        if (ballot.order().checks().hasTest())
+            RequestWarnings.addDeliveryNote(
+                    ProtectedWrites.NO_CANARY + "canary rules are tested only after all nodes are upgraded");
+        return new PreparedWrite(ballot.order().plan(), writes, (all, onRefusal) -> {
+            int accepted = votes.vote(ballot, all, onRefusal).countAgreed();
+            return DeliveryStatus.NONE
+                    .at(ballot.view().commit(all.conditions(), all.operations()))
+                    .afterVote(accepted);
+        });
     }
 
     /** The instances vote as on any write, so a refusal is as quick and leaves no rollout. */

@@ -106,6 +106,7 @@ final class CheckedWrite {
                 plan.withStrategy(published),
                 planned.operations(),
                 file -> StoredPointers.readUndone(view, file, order.replaced()),
+                order.plan().editsRule(),
                 parts.audit.millis());
         long revision = view.commit(planned.conditions(), steps.opening());
         poll.published(

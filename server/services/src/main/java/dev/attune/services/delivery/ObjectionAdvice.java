@@ -18,7 +18,7 @@ final class ObjectionAdvice {
                 + (rolledBack ? " applied it." : " accepted it.");
         if (!responses.areObjectionsOutvoted()) return count;
         if (plan.bindsStrategy()) return count + " If the value is right, stop the instances that fail.";
-        String option = plan.allowsRollout() ? "--strategy immediate" : "--force";
+        String option = plan.releasesRule() ? "--force" : "--strategy immediate";
         String advice = count + " If the value is right, stop the instances that fail, or use " + option + ".";
         // A rollback stops the edit.
         return rolledBack && plan.releasesChange()

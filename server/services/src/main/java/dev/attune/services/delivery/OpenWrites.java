@@ -92,6 +92,7 @@ public final class OpenWrites {
             RolloutPlan plan,
             List<Operation> planned,
             Function<Coordinate, Pointer> origins,
+            boolean editsRule,
             long nowMillis) {
         Map<Bytes, FileMove> moves = new HashMap<>();
         for (FileMove each : plan.files()) moves.put(FileKeys.pointer(each.file()), each);
@@ -100,11 +101,11 @@ public final class OpenWrites {
             if (each instanceof Operation.Put put && moves.containsKey(put.key())) {
                 FileMove move = moves.get(put.key());
                 Pointer next = FilePlanner.readPlanned(put);
-                steps.opening.add(FilePlanner.lock(
-                        put,
-                        next.served().size() > 1
-                                ? RolloutLock.between(number, origins.apply(move.file()), next)
-                                : RolloutLock.of(number, move.after(), move.before())));
+                RolloutLock lock;
+                if (editsRule) lock = RolloutLock.ofRules(number, origins.apply(move.file()), next);
+                else if (next.served().size() > 1) lock = RolloutLock.between(number, origins.apply(move.file()), next);
+                else lock = RolloutLock.of(number, move.after(), move.before());
+                steps.opening.add(FilePlanner.lock(put, lock));
                 steps.closing.add(put);
                 if (next.hold() != null) steps.shared.add(put.key());
             } else {

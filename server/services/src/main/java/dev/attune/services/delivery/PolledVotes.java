@@ -114,9 +114,11 @@ record PolledVotes(
         }
     }
 
-    /** One hung instance may take half of the caller's time. */
+    /** One hung instance may take half of the caller's time. Instances that a canary rule has frozen must not keep it in place. */
     private WriteTimeouts chooseTimeouts(Order order, RolloutPlan plan) {
         long voteMillis = CallerDeadline.limit(2 * plan.lostAfterMillis()) / 2;
-        return WriteTimeouts.of(voteMillis, order.isUrgent());
+        return WriteTimeouts.of(
+                voteMillis,
+                order.isUrgent() || (order.plan().editsRule() && order.plan().isUndo()));
     }
 }

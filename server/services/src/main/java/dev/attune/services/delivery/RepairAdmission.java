@@ -49,7 +49,7 @@ record RepairAdmission(CanaryTurn.Parts queue, Supplier<TrafficSurvey> survey) {
                 || (order.checks() == RequiredChecks.INTENDED
                         && RequiredChecks.canWait(plan)
                         && plan.setsValues()
-                        && plan.allowsRollout()
+                        && !plan.editsRule()
                         && plan.describePolicy().isEmpty());
     }
 

@@ -22,7 +22,6 @@ import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.checks.ImportSchemaChecker;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileSnapshot;
-import dev.attune.services.files.FileTuning;
 import dev.attune.services.imports.Importers;
 import dev.attune.services.imports.PendingFiles;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -51,10 +50,10 @@ final class EditValidator {
     private final KeyspaceClient store;
     private final ContentChecker checker;
     private final RollbackHistory history;
-    private final DeclaredValues declared;
+    private final HiddenValues hidden;
 
     EditValidator(KeyspaceClient store, ContentChecker checker, RolloutIndexCache rollouts, DeclaredValues declared) {
-        this.declared = declared;
+        this.hidden = new HiddenValues(declared);
         this.store = store;
         this.checker = checker;
         this.history = new RollbackHistory(store, rollouts, EmergencyValues::findDeleter);
@@ -65,6 +64,22 @@ final class EditValidator {
         FileEdit edit = resolved.edit();
         if (edit instanceof FileEdit.Delete delete) return validateDeletion(resolved, delete, batch, importers);
         if (edit instanceof FileEdit.RollBack back) return validateRollback(resolved, back, batch, pending);
+        if (!(edit instanceof FileEdit.OfCanary canary))
+            return validateContent(resolved, batch.metadata().permissions(), pending);
+        PlannedEdit planned = validateRule(resolved, canary, batch, pending);
+        return batch.clearance() == Clearance.UNDO
+                ? new PlannedEdit(resolved, List.of(), Direction.UNDO, planned.bindings(), planned.write())
+                : planned;
+    }
+
+    private PlannedEdit validateRule(ResolvedEdit resolved, FileEdit.OfCanary edit, Batch batch, PendingFiles pending) {
+        FileSnapshot snapshot = resolved.snapshot();
+        // A new rule exists only after its test.
+        if (!(edit instanceof FileEdit.PutCanary)
+                && snapshot.findCanaryRule(edit.ruleName()).isEmpty())
+            snapshot.pointer()
+                    .filter(Pointer::isEditingRules)
+                    .ifPresent(locked -> FilePlanner.requireFree(edit.file(), locked));
         if (edit instanceof FileEdit.SetCanaryAudience set)
             return validateAudience(resolved, set.ruleName(), set.rule());
         if (edit instanceof FileEdit.DropCanary drop) return validateAudience(resolved, drop.ruleName(), null);
@@ -118,6 +133,7 @@ final class EditValidator {
                         "Canary rule " + canary.ruleName() + " was modified after this change was requested.");
             CanaryRuleLimit.check(store, snapshot, canary.rule());
             KeySet keys = snapshot.readLayers(snapshot.present()).chooseKeys(canary.ruleName(), document);
+            TxnAttachments marked = hidden.carryOver(snapshot, canary.ruleName(), keys, bound);
             return new PlannedEdit(
                     resolved,
                     exposures,
@@ -129,7 +145,7 @@ final class EditValidator {
                             content.declaring(keys),
                             canary.rule(),
                             keys,
-                            bound,
+                            marked,
                             metadata));
         }
         boolean current = isCurrent(snapshot, content, bound);
@@ -270,10 +286,11 @@ final class EditValidator {
             checker.requireCanaryAccepted(snapshot, stored.release().number());
         List<Exposure> exposures = new ArrayList<>();
         TxnAttachments checked = checkAsNew(snapshot, stored, "", exposures);
-        boolean harmless = edit.force() || undoesNoWrite(snapshot, stored);
+        boolean harmless = edit.force() || !undoesWrite(snapshot, edit.ruleName());
         return withoutContent(
                 resolved,
                 exposures,
+                Direction.FORWARD,
                 metadata -> PLANNER.promote(
                         snapshot.file(),
                         snapshot.present(),
@@ -286,23 +303,12 @@ final class EditValidator {
 
     /** Returns whether releasing a canary rule would undo a write. Fails with {@code NOT_FOUND} without the rule. */
     boolean undoesWrite(FileSnapshot snapshot, String ruleName) {
-        StoredRelease stored = readRule(snapshot, ruleName);
-        return stored.release().parent() != snapshot.current() && !undoesNoWrite(snapshot, stored);
+        return hidden.hasMissedWrite(snapshot, FilePlanner.rule(snapshot.file(), snapshot.present(), ruleName));
     }
 
     private static StoredRelease readRule(FileSnapshot snapshot, String ruleName) {
         return snapshot.readRelease(
                 FilePlanner.rule(snapshot.file(), snapshot.present(), ruleName).release());
-    }
-
-    /** Returns whether a rule that has missed some writes nevertheless has every value that has changed since its parent. Tuning does not count. */
-    private boolean undoesNoWrite(FileSnapshot snapshot, StoredRelease rule) {
-        StoredRelease current = snapshot.readRelease(snapshot.current());
-        StoredRelease parent = snapshot.findRelease(rule.release().parent()).orElse(null);
-        if (parent == null) return false;
-        FileTuning tuning = declared.of(snapshot);
-        return !KeySet.between(tuning.parseDeclared(parent), tuning.parseDeclared(current))
-                .overlaps(tuning.findRedeclared(current, rule));
     }
 
     /**
@@ -329,19 +335,23 @@ final class EditValidator {
                 checkReturn(snapshot, stored, history.wasCurrent(snapshot, stored), context, exposures);
             }
         }
+        Direction direction =
+                exposures.isEmpty() && !hidden.areBehind(snapshot, rule) ? Direction.RULE_BACK : Direction.FORWARD;
         if (wanted == null)
             return withoutContent(
                     resolved,
                     exposures,
+                    direction,
                     metadata -> PLANNER.drop(snapshot.file(), pointer, name, unchanged(snapshot), metadata));
         CanaryRuleLimit.check(store, snapshot, wanted);
         return withoutContent(
                 resolved,
                 exposures,
+                direction,
                 metadata -> PLANNER.regray(snapshot.file(), pointer, wanted, unchanged(snapshot), metadata));
     }
 
-    private static boolean mayOverlap(Audience one, Audience other) {
+    static boolean mayOverlap(Audience one, Audience other) {
         boolean otherApplications = !one.applications().isEmpty()
                 && !other.applications().isEmpty()
                 && Collections.disjoint(one.applications(), other.applications());
@@ -360,8 +370,11 @@ final class EditValidator {
     }
 
     private static PlannedEdit withoutContent(
-            ResolvedEdit resolved, List<Exposure> exposures, Function<ReleaseMetadata, FilePlan> write) {
-        return new PlannedEdit(resolved, exposures, Direction.FORWARD, ReferenceResolver.Bindings.NONE, write);
+            ResolvedEdit resolved,
+            List<Exposure> exposures,
+            Direction direction,
+            Function<ReleaseMetadata, FilePlan> write) {
+        return new PlannedEdit(resolved, exposures, direction, ReferenceResolver.Bindings.NONE, write);
     }
 
     private static TxnAttachments unchanged(FileSnapshot snapshot) {

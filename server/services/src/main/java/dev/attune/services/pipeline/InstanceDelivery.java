@@ -51,7 +51,9 @@ public interface InstanceDelivery {
             RequiredChecks checks) {
         /** Returns whether the write waits for no other write. */
         public boolean isUrgent() {
-            return plan.isUrgent() || checks.isUrgent();
+            if (plan.isUrgent() || strategy == WriteStrategy.IMMEDIATE) return true;
+            // An edit of a canary rule needs its file for itself, so it would end the tests of other keys too.
+            return checks.isUrgent() && (checks == RequiredChecks.INCIDENT || !plan.editsRule());
         }
 
         Order asRepair() {

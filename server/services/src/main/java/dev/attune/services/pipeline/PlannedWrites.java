@@ -42,11 +42,12 @@ public record PlannedWrites(
         return new PlannedWrites(moves, conditions, operations, failures, id);
     }
 
-    /** Returns the files that get another release. */
+    /** Returns the files that get another release, or other canary rules. */
     public List<FileMove> listMoves() {
         return moves.stream()
-                .filter(each -> each.after() != each.before())
-                .map(each -> new FileMove(each.file(), each.before(), each.after()))
+                .filter(each -> each.changesOnlyRules() || each.after() != each.before())
+                .map(each -> new FileMove(
+                        each.file(), each.before(), each.changesOnlyRules() ? each.before() : each.after()))
                 .toList();
     }
 
@@ -54,7 +55,7 @@ public record PlannedWrites(
      * The planned write of one file, whose current release is {@code before}. The number 0 means that the file does not
      * exist.
      */
-    public record Move(Coordinate file, long before, FilePlan plan) {
+    public record Move(Coordinate file, long before, FilePlan plan, boolean changesOnlyRules) {
         /** Returns the release that an edit of the whole file makes current. */
         public long after() {
             if (plan instanceof FilePlan.Publish publish)

@@ -5,6 +5,7 @@ import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlan;
+import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.model.AttuneException;
@@ -220,6 +221,7 @@ public final class ReleaseGate {
             return kind != ReleaseKind.TUNING
                     && kind != ReleaseKind.ROLLBACK
                     && allowsVote()
+                    && (!editsRule() || releasesRule())
                     && plan.batch().edits().stream().allMatch(each -> each.reversal() == null);
         }
 
@@ -271,17 +273,35 @@ public final class ReleaseGate {
             return keys;
         }
 
-        /** Returns whether all edits change what every instance gets, and none is forced past their rejection. */
+        /** Returns whether instances vote: the edits can change values, and none is forced past their rejection. */
         public boolean allowsVote() {
-            for (FileEdit each : plan.batch().edits())
-                if (!each.changesValuesForAll() || (each instanceof FileEdit.ReleaseCanary canary && canary.force()))
-                    return false;
+            for (FileEdit each : plan.batch().edits()) {
+                if (each instanceof FileEdit.Reencrypt
+                        || (each instanceof FileEdit.ReleaseCanary canary && canary.force())) return false;
+                // The beta release of a Nacos client.
+                if (!each.changesValuesForAll() && metadata().has(Exemption.CANARY)) return false;
+            }
             return true;
         }
 
-        /** Returns whether a rollout can hold the vote. It cannot on the release of a canary rule, which makes no new release. */
-        public boolean allowsRollout() {
-            return plan.batch().edits().stream().noneMatch(FileEdit.OfCanary.class::isInstance);
+        /** Returns whether the write sets, changes, drops or releases a canary rule. It then has no other edit. */
+        public boolean editsRule() {
+            return plan.batch().edits().get(0) instanceof FileEdit.OfCanary;
+        }
+
+        /** Returns whether the write gives all instances the values of a canary rule. */
+        public boolean releasesRule() {
+            return plan.batch().edits().get(0) instanceof FileEdit.ReleaseCanary;
+        }
+
+        /** Returns whether the write only gives instances what they had before. */
+        public boolean isUndo() {
+            if (metadata().kind() == ReleaseKind.ROLLBACK) return true;
+            for (Plan.PlannedEdit each : plan.files())
+                if (each.direction() != Direction.UNDO
+                        && each.direction() != Direction.RULE_BACK
+                        && each.resolved().edit().reversal() == null) return false;
+            return true;
         }
 
         /** Returns whether a checked write is the ordinary release of a change, as by apply and promote. */
@@ -360,9 +380,9 @@ public final class ReleaseGate {
             for (Plan.PlannedEdit each : plan.files()) {
                 FileEdit edit = each.resolved().edit();
                 try {
-                    FilePlan file = each.write().apply(plan.batch().metadataOf(edit, rollout));
-                    moves.add(
-                            new PlannedWrites.Move(edit.file(), each.snapshot().current(), file));
+                    FilePlan file = planFile(each, rollout);
+                    moves.add(new PlannedWrites.Move(
+                            edit.file(), each.snapshot().current(), file, editsRule() && !releasesRule()));
                     conditions.addAll(file.transaction().compares());
                     operations.addAll(file.transaction().then());
                     StoppedWrite.planRecord(edit, moves.get(moves.size() - 1), plan.batch())
@@ -382,6 +402,14 @@ public final class ReleaseGate {
             if (isIntended() && !operations.isEmpty()) operations.addAll(recordIntent(plan));
             RollbackRecords.plan(plan, moves, rollout != 0).ifPresent(operations::add);
             return new PlannedWrites(moves, List.copyOf(conditions), operations, failures, null);
+        }
+
+        private FilePlan planFile(Plan.PlannedEdit planned, long rollout) {
+            FileEdit edit = planned.resolved().edit();
+            if (rollout == 0 || !editsRule())
+                return planned.write().apply(plan.batch().metadataOf(edit, rollout));
+            FilePlan direct = planned.write().apply(plan.batch().metadataOf(edit, 0));
+            return FilePlanner.defer(edit.file(), planned.snapshot().present(), direct, rollout);
         }
     }
 }

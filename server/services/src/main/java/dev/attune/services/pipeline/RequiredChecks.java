@@ -1,8 +1,10 @@
 package dev.attune.services.pipeline;
 
 import dev.attune.config.flags.FlagFileValidator;
+import dev.attune.config.format.Document;
 import dev.attune.config.format.KeyPatterns;
 import dev.attune.config.release.Exemption;
+import dev.attune.config.release.GrayRule;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.config.ReleaseKind;
@@ -23,8 +25,7 @@ public enum RequiredChecks {
     CANARY(""),
     /** The vote, and a first stage under the default guards. */
     STAGES(""),
-    /** The vote and the test, among the instances that a canary rule selects. */
-    RULE(""),
+
     /** The vote. The bake time only reports, unless the environment lets it undo. */
     UNPROTECTED(""),
     LISTED_KEYS("the write changes only keys that are listed as needing no test"),
@@ -36,6 +37,8 @@ public enum RequiredChecks {
     INCIDENT(""),
     /** The writer cannot wait for minutes, or is a tuning policy, which has guards of its own. */
     CANNOT_WAIT("the SDK, clients of other servers, pins and tuning cannot wait for a test"),
+    /** A forced release of a canary rule, or new ciphertexts for the same values. */
+    FORCED(""),
     IMMEDIATE("the strategy immediate skips the vote and the test");
 
     private static final Set<String> OFF = Set.of("false", "off", "disabled");
@@ -52,13 +55,13 @@ public enum RequiredChecks {
         DeliveryDefaults environment = plan.files().get(0).environment().delivery();
         if (!environment.protect()) return UNPROTECTED;
         if (plan.metadata().has(Exemption.EMERGENCY)) return EMERGENCY;
-        if (isUndo(plan)) return UNDO;
+        if (plan.isUndo()) return UNDO;
         if (plan.metadata().kind() == ReleaseKind.TUNING) return CANNOT_WAIT;
         if (holdsForAll(plan, RequiredChecks::switchesFlagsOff)) return FLAG_OFF;
         if (holdsForAll(plan, each -> isListed(each, environment))) return LISTED_KEYS;
         if (plan.isIntended()) return INTENDED;
         if (!canWait(plan)) return CANNOT_WAIT;
-        return plan.allowsVote() && plan.allowsRollout() ? CANARY : RULE;
+        return plan.allowsVote() ? CANARY : FORCED;
     }
 
     /** Returns the checks of a write whose writer or rollout policy has chosen stages. */
@@ -68,11 +71,11 @@ public enum RequiredChecks {
     }
 
     public boolean hasVote() {
-        return this != IMMEDIATE;
+        return this != IMMEDIATE && this != FORCED;
     }
 
     public boolean hasTest() {
-        return this == CANARY || this == STAGES || this == RULE;
+        return this == CANARY || this == STAGES;
     }
 
     /** Returns whether the write waits behind no test. It replaces one of the same keys. */
@@ -100,18 +103,13 @@ public enum RequiredChecks {
         return OFF.contains(value.toLowerCase(Locale.ROOT));
     }
 
-    private static boolean isUndo(ReleaseGate.AdmittedPlan plan) {
-        return plan.isUrgent()
-                || plan.metadata().kind() == ReleaseKind.ROLLBACK
-                || plan.unwrap().batch().edits().stream().allMatch(each -> each.reversal() != null);
-    }
-
     private static boolean holdsForAll(ReleaseGate.AdmittedPlan plan, Predicate<ResolvedEdit> condition) {
         return plan.unwrap().files().stream().map(Plan.PlannedEdit::resolved).allMatch(condition);
     }
 
     private static boolean switchesFlagsOff(ResolvedEdit edit) {
         return edit.file().file().equals(FlagFileValidator.FILE)
+                && !(edit.edit() instanceof FileEdit.OfCanary)
                 && findKeys(edit).filter(keys -> keys.setsOnly(OFF)).isPresent();
     }
 
@@ -126,9 +124,26 @@ public enum RequiredChecks {
     /** Returns empty if the edit creates or deletes its file, or if that has no keys. */
     private static Optional<WrittenKeys> findKeys(ResolvedEdit edit) {
         FileSnapshot file = edit.snapshot();
+        if (edit.edit() instanceof FileEdit.OfCanary canary) return findRuleKeys(edit, canary.ruleName());
         NextContent content = edit.content();
         if (content == null || file.current() == 0 || !content.format().hasKeys()) return Optional.empty();
         return Optional.of(new WrittenKeys(file.parse(file.readRelease(file.current())), content.parse())
                 .include(edit.edit() instanceof FileEdit.EditKeys named ? named.keys() : List.of()));
+    }
+
+    /** Instances can move between the current release, the rule before and after the edit, and the other rules. */
+    private static Optional<WrittenKeys> findRuleKeys(ResolvedEdit edit, String name) {
+        FileSnapshot file = edit.snapshot();
+        if (!file.format().hasKeys()) return Optional.empty();
+        Document current = file.parse(file.readRelease(file.current()));
+        WrittenKeys keys = new WrittenKeys(
+                current, edit.newContent().map(NextContent::parse).orElse(current));
+        // A rule that is appended takes no instance from another one.
+        boolean isAlone = file.findCanaryRule(name).isEmpty()
+                && edit.edit() instanceof FileEdit.PutCanary put
+                && put.rule().position() < 0;
+        if (!isAlone)
+            for (GrayRule each : file.present().gray()) keys.include(file.parse(file.readRelease(each.release())));
+        return Optional.of(keys);
     }
 }

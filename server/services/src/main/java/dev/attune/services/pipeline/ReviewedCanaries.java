@@ -26,7 +26,12 @@ final class ReviewedCanaries {
                             release.reviewed().base(),
                             release.reviewed().content());
         CanaryEdit.Replaced replaced = edit instanceof FileEdit.PutCanary put ? put.replaced() : null;
-        if (replaced == null) return false;
+        return replaced != null && isOutdated(snapshot, canary.ruleName(), replaced);
+    }
+
+    /** Returns whether a rule differs from what it was. */
+    static boolean isOutdated(FileSnapshot snapshot, String name, CanaryEdit.Replaced replaced) {
+        GrayRule now = snapshot.findCanaryRule(name).orElse(null);
 
         GrayRule then = replaced.rule();
         if (then == null || now == null) return then != null || now != null;

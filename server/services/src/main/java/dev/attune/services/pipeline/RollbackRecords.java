@@ -5,6 +5,7 @@ import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.Reversal;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Operation;
+import dev.attune.services.undo.Direction;
 import dev.attune.services.undo.ReleaseChain;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +15,22 @@ import java.util.Optional;
 final class RollbackRecords {
     private RollbackRecords() {}
 
-    /** Returns nothing unless the batch rolls a file back. */
+    /** Returns nothing unless the batch rolls a file back, or drops a canary rule as a way back. */
     static Optional<Operation> plan(Plan plan, List<PlannedWrites.Move> moves, boolean byRollout) {
         Batch batch = plan.batch();
         ReleaseMetadata metadata = batch.metadata();
+        if (metadata.kind() != ReleaseKind.ROLLBACK
+                && plan.files().size() == 1
+                && batch.edits().get(0) instanceof FileEdit.DropCanary drop
+                && plan.files().get(0).direction() == Direction.RULE_BACK
+                && plan.files().get(0).snapshot().view().store().allowsCurrentFormat())
+            return Optional.of(new RollbackRecord(
+                            metadata.author(),
+                            metadata.timeMillis(),
+                            byRollout,
+                            List.of(),
+                            new RollbackRecord.Rule(drop.file(), drop.ruleName(), 0))
+                    .store());
         boolean rollback = metadata.kind() == ReleaseKind.ROLLBACK
                 || batch.edits().stream().anyMatch(each -> each.reversal() != null);
         // Only a dry run lacks the move of an edit.

@@ -1,6 +1,7 @@
 package dev.attune.services.pipeline;
 
 import dev.attune.config.audit.AuditRecord;
+import dev.attune.config.audit.RuleStep;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteRecord.Action;
 import dev.attune.config.audit.WriteRecord.Edit;
@@ -8,7 +9,9 @@ import dev.attune.config.change.Change;
 import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.format.Documents;
 import dev.attune.config.record.Excerpts;
+import dev.attune.config.record.Records;
 import dev.attune.config.release.FilePlan;
+import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.GrayRule;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Release;
@@ -34,6 +37,7 @@ public final class WriteRecords {
     private static final int KEY_LENGTH_MAX = 200;
     // Dozens of records are appended to the chain in one transaction.
     private static final int BYTES_MAX = 24 << 10;
+    private static final int STEP_BYTES_MAX = 20 << 10;
     private static final KeyRange CHANGES = Change.all();
     private static final KeyRange AUDIT_RECORDS = AuditRecord.range();
 
@@ -193,12 +197,31 @@ public final class WriteRecords {
                 .findFirst()
                 .orElse(move.before());
         if (edit instanceof FileEdit.PutCanary)
-            return new Edit(move.file(), Action.CANARY_SET, served, move.after(), rule, null);
+            return new Edit(
+                    move.file(), Action.CANARY_SET, served, move.after(), rule, null, findStep(edit, file, move));
         if (edit instanceof FileEdit.DropCanary)
-            return new Edit(move.file(), Action.CANARY_DROP, served, move.before(), rule, null);
+            return new Edit(
+                    move.file(), Action.CANARY_DROP, served, move.before(), rule, null, findStep(edit, file, move));
         if (edit instanceof FileEdit.ReleaseCanary)
             return new Edit(move.file(), Action.CANARY_RELEASE, move.before(), move.after(), rule, null);
-        return new Edit(move.file(), Action.CANARY_CHANGE, move.before(), served, rule, null);
+        return new Edit(
+                move.file(), Action.CANARY_CHANGE, move.before(), served, rule, null, findStep(edit, file, move));
+    }
+
+    private static @Nullable RuleStep findStep(FileEdit.OfCanary edit, FileSnapshot file, PlannedWrites.Move move) {
+        GrayRule before = file.findCanaryRule(edit.ruleName()).orElse(null);
+        List<GrayRule> rules = FilePlanner.readPlanned(edit.file(), move.plan()).listRules(true);
+        GrayRule after = rules.stream()
+                .filter(each -> each.name().equals(edit.ruleName()))
+                .findFirst()
+                .orElse(null);
+        RuleStep step = new RuleStep(
+                move.before(),
+                before,
+                before == null ? -1 : file.present().gray().indexOf(before),
+                after,
+                after == null ? -1 : rules.indexOf(after));
+        return Records.write(step).size() > STEP_BYTES_MAX ? null : step;
     }
 
     private static Edit toRefused(ResolvedEdit file, Edit edit) {

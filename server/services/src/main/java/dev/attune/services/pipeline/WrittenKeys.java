@@ -42,6 +42,13 @@ final class WrittenKeys {
         return this;
     }
 
+    /** Also counts the keys in which another version differs from the current content. */
+    void include(Document version) {
+        Map<Name, String> values = listValues(version);
+        for (Name each : values.keySet()) if (!Objects.equals(before.get(each), values.get(each))) names.add(each);
+        for (Name each : before.keySet()) if (!values.containsKey(each)) names.add(each);
+    }
+
     /** Returns the written keys to which another version gives another value, or none. */
     List<String> listDiffering(Document version) {
         return listDiffering(listValues(version), each -> true);

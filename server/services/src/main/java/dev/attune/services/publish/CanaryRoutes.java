@@ -55,15 +55,19 @@ public final class CanaryRoutes implements Routes {
                 .returns(200, GrayRuleList.class)
                 .headers(ApiHeader.REVISION)
                 .summary("The gray rules of a file in the order they are looked at."));
-        table.add(WriteRequests.publishing(Route.put(RULE, Permission.PUBLISH, "putGrayRule", this::put))
-                .needs(Verb.EDIT, Verb.RELEASE)
-                .accepts(GrayRuleRequest.class)
-                .headers(ApiHeader.WARNING)
-                .returns(204)
-                .summary("Creates or replaces a rule. Without text, only its audience changes."));
-        table.add(WriteRequests.withReason(Route.delete(RULE, Permission.PUBLISH, "dropGrayRule", this::drop))
+        table.add(
+                WriteRequests.publishing(
+                                WriteRequests.delivering(Route.put(RULE, Permission.PUBLISH, "putGrayRule", this::put)))
+                        .needs(Verb.EDIT, Verb.RELEASE)
+                        .accepts(GrayRuleRequest.class)
+                        .returns(204)
+                        .summary(
+                                "Creates or replaces a rule. Without text, only its audience changes, and the response has no body."));
+        table.add(WriteRequests.withReason(
+                        WriteRequests.delivering(Route.delete(RULE, Permission.PUBLISH, "dropGrayRule", this::drop)))
                 .needs(Verb.RELEASE)
                 .returns(204)
+                .returns(202)
                 .summary("Ends the rule; its instances get what the others get."));
         table.add(WriteRequests.withReason(DeliveryStatus.declareOn(
                         Route.post(RULE + "/promote", Permission.PUBLISH, "promoteGrayRule", this::promote)))
@@ -97,24 +101,26 @@ public final class CanaryRoutes implements Routes {
         Coordinate file = FileRequests.coordinate(request);
         GrayRuleRequest body = request.json(GrayRuleRequest.class);
         GrayDraft rule = readRule(request.path("rule"), body);
-        WriteOptions by = WriteRequests.readOptions(request, files);
+        WriteOptions by = WriteRequests.readWithStrategy(request, files);
         Bytes text = FileRequests.decodeContent(body.text(), body.base64());
-        if (text == null) return Reply.empty(204).revision(canaries.setAudience(request.principal(), file, rule, by));
+        if (text == null) return toReply(canaries.setAudience(request.principal(), file, rule, by));
         return PublishRoutes.published(canaries.put(request.principal(), file, rule, text, by));
     }
 
     private Reply drop(Request request) {
-        WriteOptions edit = WriteRequests.readOptions(request, files);
-        long revision =
-                canaries.drop(request.principal(), FileRequests.coordinate(request), request.path("rule"), edit);
-        return Reply.empty(204).revision(revision);
+        WriteOptions edit = WriteRequests.readWithStrategy(request, files);
+        return toReply(
+                canaries.drop(request.principal(), FileRequests.coordinate(request), request.path("rule"), edit));
     }
 
     private Reply promote(Request request) {
         boolean force = FileRequests.force(request);
         WriteOptions edit = WriteRequests.readOptions(request, files);
-        DeliveryStatus status = canaries.release(
-                request.principal(), FileRequests.coordinate(request), request.path("rule"), force, edit);
+        return toReply(canaries.release(
+                request.principal(), FileRequests.coordinate(request), request.path("rule"), force, edit));
+    }
+
+    private static Reply toReply(DeliveryStatus status) {
         return status.addTo(Reply.empty(status.toHttpStatus(204)).revision(status.revision()));
     }
 

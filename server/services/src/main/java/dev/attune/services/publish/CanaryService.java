@@ -32,18 +32,18 @@ public final class CanaryService {
                 options);
     }
 
-    /** Changes which instances a rule selects, and returns the revision. */
-    public long setAudience(Principal caller, Coordinate file, GrayDraft rule, WriteOptions options) {
+    /** Changes which instances a rule selects. */
+    public DeliveryStatus setAudience(Principal caller, Coordinate file, GrayDraft rule, WriteOptions options) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
         pipeline.rules().checkAudience(caller, file.environment(), rule.audience());
         return write(caller, new FileEdit.SetCanaryAudience(file, rule), options)
-                .revision();
+                .delivery();
     }
 
-    /** Removes a rule, and returns the revision. */
-    public long drop(Principal caller, Coordinate file, String rule, WriteOptions options) {
+    /** Removes a rule. */
+    public DeliveryStatus drop(Principal caller, Coordinate file, String rule, WriteOptions options) {
         caller.require(file, Verb.RELEASE);
-        return write(caller, new FileEdit.DropCanary(file, rule), options).revision();
+        return write(caller, new FileEdit.DropCanary(file, rule), options).delivery();
     }
 
     /**
@@ -64,6 +64,6 @@ public final class CanaryService {
                 edit,
                 options.toMetadata(caller, edit.file(), clock).withMayReadSecrets(mayReadSecrets),
                 List.of(),
-                null);
+                options.strategy());
     }
 }

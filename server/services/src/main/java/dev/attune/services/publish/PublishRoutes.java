@@ -11,7 +11,6 @@ import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.LiteralType;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
-import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -23,7 +22,6 @@ import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileRoutes;
 import dev.attune.services.files.FileService;
 import dev.attune.services.files.KeyEditRequests;
-import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.PublishResult;
 import java.util.List;
 import java.util.Optional;
@@ -47,13 +45,15 @@ public final class PublishRoutes implements Routes {
 
     @Override
     public void mount(RouteTable table) {
-        table.add(delivering(publishing(Route.put(FILE, Permission.PUBLISH, "putFile", this::put)))
+        table.add(WriteRequests.delivering(
+                        WriteRequests.publishing(Route.put(FILE, Permission.PUBLISH, "putFile", this::put)))
                 .query("format", "also sets the format of the file: properties, yaml, json, toml, xml, text or binary")
                 .body(FileService.TEXT_BYTES_MAX)
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .accepts("application/octet-stream")
                 .summary("Release the body as the file's text. If-Match: the release you edited."));
-        table.add(delivering(publishing(Route.put(FILE + "/keys/{key*}", Permission.PUBLISH, "setKey", this::setKey)))
+        table.add(WriteRequests.delivering(WriteRequests.publishing(
+                        Route.put(FILE + "/keys/{key*}", Permission.PUBLISH, "setKey", this::setKey)))
                 .query("type", "string, number, boolean, null, date or list; that of the old value when absent")
                 .query("profile", PROFILE)
                 .query("allOverlays", ALL_OVERLAYS)
@@ -61,20 +61,21 @@ public final class PublishRoutes implements Routes {
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .accepts("text/plain")
                 .summary("Set one key to the body and release the text; order and comments stay."));
-        table.add(delivering(publishing(
+        table.add(WriteRequests.delivering(WriteRequests.publishing(
                         Route.delete(FILE + "/keys/{key*}", Permission.PUBLISH, "removeKey", this::removeKey)))
                 .query("profile", PROFILE)
                 .query("allOverlays", ALL_OVERLAYS)
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .summary("Remove one key and release the text."));
-        table.add(delivering(publishing(Route.post(FILE + "/keys", Permission.PUBLISH, "editKeys", this::editKeys)))
+        table.add(WriteRequests.delivering(WriteRequests.publishing(
+                        Route.post(FILE + "/keys", Permission.PUBLISH, "editKeys", this::editKeys)))
                 .query("allOverlays", ALL_OVERLAYS)
                 .body(FileService.TEXT_BYTES_MAX)
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .accepts(KeyEditsRequest.class)
                 .summary("Set or remove several keys in one write."));
-        table.add(delivering(
-                        publishing(Route.post(FILE + "/rollback", Permission.PUBLISH, "rollbackFile", this::rollback)))
+        table.add(WriteRequests.delivering(WriteRequests.publishing(
+                        Route.post(FILE + "/rollback", Permission.PUBLISH, "rollbackFile", this::rollback)))
                 .query("to", "number of the release whose text becomes current again")
                 .query("force", "true to roll back in a strict environment although an imported file was deleted")
                 .needs(Verb.ROLLBACK)
@@ -85,31 +86,13 @@ public final class PublishRoutes implements Routes {
                 .needs(Verb.ROLLBACK)
                 .returns(200, FileRollbackPlan.class)
                 .summary("Whether approvals or a freeze apply to a rollback of the file."));
-        table.add(
-                delivering(WriteRequests.withReason(Route.delete(FILE, Permission.PUBLISH, "deleteFile", this::delete)))
-                        .query("force", "true to delete it also when other files import it or use it as their schema")
-                        .needs(Verb.EDIT, Verb.RELEASE)
-                        .returns(202)
-                        .returns(204)
-                        .summary("Delete the file; its releases stay and it can be rolled back to any."));
-    }
-
-    /** Declares the parameter and headers of a write that instances can vote on. */
-    private static Route delivering(Route route) {
-        return DeliveryStatus.declareOn(route)
-                .query("strategy", "checked, immediate or atomic; the default of the environment when absent");
-    }
-
-    /** A write returns 202 while its outcome is open. */
-    private static Route publishing(Route route) {
-        return WriteRequests.publishing(route).returns(202, PublishResponse.class);
-    }
-
-    private WriteOptions readOptions(Request request) {
-        WriteStrategy strategy = request.query("strategy")
-                .map(word -> FileRequests.checked(() -> WriteStrategy.parse(word)))
-                .orElse(null);
-        return WriteRequests.readOptions(request, files).withStrategy(strategy);
+        table.add(WriteRequests.delivering(
+                        WriteRequests.withReason(Route.delete(FILE, Permission.PUBLISH, "deleteFile", this::delete)))
+                .query("force", "true to delete it also when other files import it or use it as their schema")
+                .needs(Verb.EDIT, Verb.RELEASE)
+                .returns(202)
+                .returns(204)
+                .summary("Delete the file; its releases stay and it can be rolled back to any."));
     }
 
     private Reply put(Request request) {
@@ -117,7 +100,7 @@ public final class PublishRoutes implements Routes {
                 .map(word -> FileRequests.checked(() -> Format.parse(word)))
                 .orElse(null);
 
-        WriteOptions options = readOptions(request);
+        WriteOptions options = WriteRequests.readWithStrategy(request, files);
         PublishResult done = publisher.publish(
                 request.principal(), FileRequests.coordinate(request), request.body(), options.withFormat(format));
         publisher.checkContent(request.principal(), FileRequests.coordinate(request), done);
@@ -145,7 +128,7 @@ public final class PublishRoutes implements Routes {
     }
 
     private PublishResult write(Request request, List<KeyEdit> keys) {
-        WriteOptions options = readOptions(request);
+        WriteOptions options = WriteRequests.readWithStrategy(request, files);
         Coordinate file = FileRequests.coordinate(request);
 
         return request.queryFlag("allOverlays")
@@ -182,7 +165,7 @@ public final class PublishRoutes implements Routes {
     private Reply rollback(Request request) {
         long to = readTarget(request);
         Coordinate file = FileRequests.coordinate(request);
-        WriteOptions options = readOptions(request);
+        WriteOptions options = WriteRequests.readWithStrategy(request, files);
         publisher.checkRollback(request.principal(), file, to, FileRequests.force(request));
         PublishResult done = publisher.rollback(request.principal(), file, to, options);
         publisher.checkContent(request.principal(), file, done);
@@ -193,7 +176,8 @@ public final class PublishRoutes implements Routes {
         Coordinate file = FileRequests.coordinate(request);
         boolean force = FileRequests.force(request);
         publisher.checkDeletion(request.principal(), file, force);
-        PublishResult done = publisher.delete(request.principal(), file, force, readOptions(request));
+        PublishResult done =
+                publisher.delete(request.principal(), file, force, WriteRequests.readWithStrategy(request, files));
         return done.delivery()
                 .addTo(Reply.empty(done.delivery().toHttpStatus(204)).revision(done.revision()));
     }

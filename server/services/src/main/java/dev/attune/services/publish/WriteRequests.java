@@ -3,6 +3,7 @@ package dev.attune.services.publish;
 import dev.attune.access.Principal;
 import dev.attune.api.files.PublishResponse;
 import dev.attune.config.release.Exemption;
+import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.ApiHeader;
 import dev.attune.http.EntityTags;
 import dev.attune.http.Request;
@@ -13,6 +14,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.Intent;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -33,12 +35,27 @@ final class WriteRequests {
                 .headers(ApiHeader.IF_MATCH, ApiHeader.IF_NONE_MATCH, ApiHeader.REVISION);
     }
 
-    /** Declares a write that returns the release, with status 201 if it is new. */
+    /** Declares a write that returns the release, with status 201 if it is new, and 202 while its outcome is open. */
     static Route publishing(Route route) {
         return withReason(route)
                 .returns(200, PublishResponse.class)
                 .returns(201, PublishResponse.class)
+                .returns(202, PublishResponse.class)
                 .headers(ApiHeader.ETAG);
+    }
+
+    /** Declares the parameter and headers of a write that instances can vote on. */
+    static Route delivering(Route route) {
+        return DeliveryStatus.declareOn(route)
+                .query("strategy", "checked, immediate or atomic; the default of the environment when absent");
+    }
+
+    /** Works like {@link #readOptions}, and also reads what {@link #delivering} declares. */
+    static WriteOptions readWithStrategy(Request request, FileService files) {
+        WriteStrategy strategy = request.query("strategy")
+                .map(word -> FileRequests.checked(() -> WriteStrategy.parse(word)))
+                .orElse(null);
+        return readOptions(request, files).withStrategy(strategy);
     }
 
     /** Returns the message, exemptions and base release of a request. Fails if its preconditions do not hold. */

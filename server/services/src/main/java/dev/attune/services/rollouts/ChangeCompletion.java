@@ -1,10 +1,14 @@
 package dev.attune.services.rollouts;
 
+import dev.attune.config.change.CanaryEdit;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeFlow;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.change.SettingsEdit;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.GrayRule;
+import dev.attune.config.release.Pointer;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
@@ -22,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Updates the change that a rollout delivers, in the transaction that ends the rollout. */
@@ -66,7 +71,7 @@ final class ChangeCompletion {
                 + (ended.reason().isEmpty() ? "" : ": " + ended.reason());
     }
 
-    private static Optional<Transition.Part> part(RolloutRecord next, KeyValue stored) {
+    private Optional<Transition.Part> part(RolloutRecord next, KeyValue stored) {
         Change change = Change.decode(stored.value());
         // An unexpected state of the change must not prevent the rollout from ending.
         if (change.state() != ChangeState.RELEASING) return Optional.empty();
@@ -80,7 +85,22 @@ final class ChangeCompletion {
         return Optional.of(new Transition.Part(List.of(Compare.modRevisionIs(key, stored.modRevision())), writes));
     }
 
-    private static List<Change.Result> results(RolloutRecord record, Change change) {
+    /** The record has only the current release. */
+    private Change.Result readRuleResult(FileMove move, CanaryEdit edit) {
+        long release = reads.one(FileKeys.pointer(move.file()), ReadLevel.STALE).stream()
+                .flatMap(stored -> Pointer.decode(stored).listRules(true).stream())
+                .filter(each -> each.name().equals(edit.name()))
+                .mapToLong(GrayRule::release)
+                .findFirst()
+                .orElse(move.after());
+        return new Change.Result(move.before(), release);
+    }
+
+    private List<Change.Result> results(RolloutRecord record, Change change) {
+        if (record.plan().changesOnlyRules())
+            return List.of(readRuleResult(
+                    record.plan().files().get(0),
+                    Objects.requireNonNull(change.edits().get(0).canary())));
         Map<Coordinate, FileMove> moves = new HashMap<>();
         for (FileMove each : record.plan().files()) moves.put(each.file(), each);
         List<Change.Result> results = new ArrayList<>();

@@ -106,7 +106,8 @@ final class WriteEnding {
                     .map(stored -> StoredPointers.readUndone(view, each.file(), replaced)
                             .stable())
                     .orElse(each.before());
-            if (before != each.after()) undoable.add(new FileMove(each.file(), before, each.after()));
+            if (before != each.after() || each.before() == each.after())
+                undoable.add(new FileMove(each.file(), before, each.after()));
         }
         return undoable;
     }

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,11 @@ public final class ProposedWrite {
 
     public List<Coordinate> listFiles() {
         return List.copyOf(pointers.keySet());
+    }
+
+    /** Returns the pointer that the write stores for one of its files. */
+    public Pointer readPointer(Coordinate file) {
+        return Objects.requireNonNull(pointers.get(file));
     }
 
     /** Returns the release that the write creates and makes current. */

@@ -49,11 +49,7 @@ final class AutomaticUndo {
         return write.files().stream()
                 .anyMatch(each -> each.action() != WriteRecord.Action.RESTART
                         && each.action() != WriteRecord.Action.TUNING
-                        && !changesRule(each));
-    }
-
-    private static boolean changesRule(WriteRecord.Edit edit) {
-        return edit.rule() != null && edit.action() != WriteRecord.Action.CANARY_RELEASE;
+                        && (!each.changesOnlyRule() || each.step() != null));
     }
 
     /** Returns the command with which a person undoes a write or a tuning step; empty if there is none. */
@@ -65,7 +61,7 @@ final class AutomaticUndo {
                     .orElse("");
         if (isUndoable(write)) return "attune rollback " + write.environment() + " --write " + write.revision();
         WriteRecord.Edit edit = write.files().get(0);
-        return changesRule(edit) && edit.action() != WriteRecord.Action.CANARY_DROP
+        return edit.changesOnlyRule() && edit.action() != WriteRecord.Action.CANARY_DROP
                 ? "attune canary drop " + edit.file() + " " + edit.rule()
                 : "";
     }

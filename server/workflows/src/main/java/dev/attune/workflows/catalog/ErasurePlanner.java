@@ -46,6 +46,7 @@ final class ErasurePlanner {
             "bake",
             "emergency",
             "harm",
+            "hiding-rule",
             "launch-crash",
             "launch-failure",
             "launch-success",

@@ -1,5 +1,6 @@
 package dev.attune.workflows.history;
 
+import dev.attune.api.overview.HistoryPage;
 import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.RollbackRecord;
 import dev.attune.config.audit.WriteRecord;
@@ -13,6 +14,7 @@ import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.audit.AuditScanner;
 import dev.attune.services.changes.ChangeSuffix;
+import dev.attune.services.changes.UndoneWrites;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.IncidentRepair;
 import java.util.LinkedHashMap;
@@ -177,6 +179,13 @@ record AuditedWrite(
                 .filter(each -> isReversible(view, each))
                 .map(each -> new FileMove(each.file(), each.before(), each.after()))
                 .toList());
+    }
+
+    /** Returns the rollback that has undone this write, which must have been released. */
+    Optional<HistoryPage.Undo> findUndo(StoreView view, UndoneWrites undone) {
+        return files.get(0).changesOnlyRule()
+                ? undone.findOfRule(revision, files.get(0))
+                : findMoves(view).flatMap(undone::find);
     }
 
     private boolean isReversible(StoreView view, Edit edit) {

@@ -230,7 +230,7 @@ final class HistoryPageBuilder {
                 toResponse(row.result, write.files().get(0).action()),
                 WriteCourses.toResponse(query.environment(), write.revision(), row.result),
                 row.result.outcome() == Outcome.RELEASED
-                        ? write.findMoves(view).flatMap(undone::find).orElse(null)
+                        ? write.findUndo(view, undone).orElse(null)
                         : null,
                 ApiValues.emptyToNull(readBake(write)));
     }

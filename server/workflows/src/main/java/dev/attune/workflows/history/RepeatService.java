@@ -3,12 +3,17 @@ package dev.attune.workflows.history;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.changes.ChangeRequest;
+import dev.attune.config.audit.RuleStep;
+import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteResult;
+import dev.attune.config.change.CanaryEdit;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.change.SettingsEdit;
 import dev.attune.config.layers.KeyMerge;
+import dev.attune.config.release.GrayDraft;
+import dev.attune.config.release.GrayRule;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -22,11 +27,13 @@ import dev.attune.services.changes.ChangeService;
 import dev.attune.services.changes.ChangeSuffix;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.StoredPointers;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.EditProtection;
 import dev.attune.services.pipeline.Intent;
+import dev.attune.services.pipeline.RuleSteps;
 import dev.attune.services.pipeline.SecretAliases;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.rollouts.RolloutService;
@@ -53,8 +60,12 @@ public final class RepeatService {
      */
     public record Options(String message, boolean intended) {}
 
-    /** @param change the id of its change request; empty for none */
-    private record Original(String name, String author, String message, String change, List<FileMove> moves) {}
+    /**
+     * @param change the id of its change request; empty for none
+     * @param rule null unless it set a canary rule
+     */
+    private record Original(
+            String name, String author, String message, String change, List<FileMove> moves, @Nullable RuleStep rule) {}
 
     public RepeatService(
             KeyspaceClient store,
@@ -82,9 +93,13 @@ public final class RepeatService {
                 new EditProtection(store, environment, ReadLevel.LINEARIZABLE, caller.rights(), Intent.DECLARED);
         Optional<Change> change = new Transactions(store)
                 .read(ReadLevel.LINEARIZABLE, view -> AuditedWrite.readChange(view, environment, write.change));
-        List<ChangeService.Text> texts = write.moves.stream()
-                .flatMap(each -> plan(each, findSettings(environment, change, each.file()), protection).stream())
-                .toList();
+        RuleStep rule = write.rule;
+        List<ChangeService.Text> texts = rule != null
+                ? List.of(planRule(write.moves.get(0).file(), rule))
+                : write.moves.stream()
+                        .flatMap(
+                                each -> plan(each, findSettings(environment, change, each.file()), protection).stream())
+                        .toList();
         if (texts.isEmpty()) throw WriteFinder.refuse("Nothing to repeat: the values of this write are current.");
         String message = options.message.isEmpty()
                 ? "Repeat " + write.name + (write.message.isEmpty() ? "" : ": " + write.message)
@@ -106,26 +121,55 @@ public final class RepeatService {
                     .readAt(((WriteSelector.AtRevision) selector).revision());
             write.files().forEach(each -> caller.require(each.file(), Verb.READ));
             if (results.read(write).outcome() == WriteResult.Outcome.IN_PROGRESS) throw refuseAsRunning();
+            WriteRecord.Edit first = write.files().get(0);
+            if (first.step() != null)
+                return new Original(
+                        "write " + write.revision(),
+                        write.who(),
+                        write.message(),
+                        write.change(),
+                        List.of(new FileMove(first.file(), first.before(), first.after())),
+                        first.step());
             List<FileMove> moves = write.withFiles(write.files().stream()
                             .map(each -> EditComparison.complete(view, each, write.revision()))
                             .toList())
                     .findMoves(view)
                     .filter(each -> write.refusal() == null && !each.isEmpty())
                     .orElseThrow(RepeatService::refuseAsUnknown);
-            return new Original("write " + write.revision(), write.who(), write.message(), write.change(), moves);
+            return new Original("write " + write.revision(), write.who(), write.message(), write.change(), moves, null);
         });
     }
 
     private static Original describe(RolloutRecord rollout) {
         RolloutPlan plan = rollout.plan();
         if (!rollout.phase().isEnd()) throw refuseAsRunning();
-        if (!plan.kind().changesFiles()) throw refuseAsUnknown();
+        if (!plan.kind().changesFiles() || plan.changesOnlyRules()) throw refuseAsUnknown();
         return new Original(
                 "rollout " + rollout.number(),
                 plan.author(),
                 ChangeSuffix.strip(plan.message()),
                 plan.change(),
-                plan.files());
+                plan.files(),
+                null);
+    }
+
+    private ChangeService.Text planRule(Coordinate file, RuleStep step) {
+        GrayRule rule = step.after();
+        if (rule == null)
+            throw WriteFinder.refuse("This write has dropped a canary rule. To repeat it, run: attune canary drop "
+                    + file + " " + Objects.requireNonNull(step.before()).name() + " --intended");
+        return new Transactions(store).read(ReadLevel.LINEARIZABLE, view -> {
+            var canary = new CanaryEdit(
+                    rule.name(), new GrayDraft(rule.name(), rule.audience(), step.positionAfter(), rule.salt()), null);
+            var edit = new ChangeEdit(
+                    file.application(),
+                    file.cluster(),
+                    file.file(),
+                    false,
+                    StoredPointers.read(view, file).stable());
+            return new ChangeService.Text(
+                    edit.withCanary(canary), new RuleSteps(pipeline).planRepetition(view, file, step), Set.of(), true);
+        });
     }
 
     /** A change that was rolled back has not stored its settings. */

@@ -157,8 +157,7 @@ public final class TracedWrite {
     /** Returns who has undone it. */
     public Optional<String> findUndoer(StoreView view) {
         return complete(view)
-                .findMoves(view)
-                .flatMap(new UndoneWrites(view.store(), rollouts, view, environment, write.timeMillis())::find)
+                .findUndo(view, new UndoneWrites(view.store(), rollouts, view, environment, write.timeMillis()))
                 .map(HistoryPage.Undo::by);
     }
 

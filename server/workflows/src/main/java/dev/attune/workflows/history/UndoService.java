@@ -61,6 +61,8 @@ public final class UndoService {
             Principal caller, String environment, WriteSelector write, WriteUndoer.Options options) {
         caller.require(List.of(Verb.ROLLBACK), environment, "", "");
         UndoTarget target = find(caller, environment, write);
+        if (target.rollout() == 0 && target.rule() != null)
+            return new Delivered<>(new UndoResponse(null, null), undoer.releaseRule(caller, target, options));
         if (target.rollout() == 0)
             return undoer.release(caller, target, options).map(change -> new UndoResponse(ChangeJson.of(change), null));
 

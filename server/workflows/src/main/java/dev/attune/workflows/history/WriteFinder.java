@@ -2,6 +2,7 @@ package dev.attune.workflows.history;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.config.audit.RuleStep;
 import dev.attune.config.audit.WriteRecord.Action;
 import dev.attune.config.audit.WriteRecord.Edit;
 import dev.attune.config.audit.WriteResult;
@@ -109,6 +110,19 @@ final class WriteFinder {
         if (hasFailed(result)) throw refuse("This write was refused or rolled back, so there is nothing to undo.");
 
         Optional<Change> change = AuditedWrite.readChange(view, environment, write.change());
+        String author = change.map(Change::author).orElse(write.who());
+        long rollout = result.outcome() == Outcome.IN_PROGRESS ? result.rollout() : 0;
+        Edit first = write.files().get(0);
+        RuleStep step = first.step();
+        if (step != null)
+            return new UndoTarget(
+                    "write " + write.revision(),
+                    write.revision(),
+                    author,
+                    write.message(),
+                    List.of(new FileMove(first.file(), first.before(), first.after())),
+                    rollout,
+                    new UndoTarget.Rule(step, isLast(write, first.file()) && !write.isRollback(view)));
         List<FileMove> moves = write.withFiles(write.files().stream()
                         .map(each -> EditComparison.complete(view, each, write.revision()))
                         .toList())
@@ -118,13 +132,13 @@ final class WriteFinder {
                         "The releases of this write are not known (expected: a rollback to a release or a time)"));
         if (moves.isEmpty()) throw refuse(explainIrreversible(write.files().get(0)));
 
-        return new UndoTarget(
-                "write " + write.revision(),
-                write.revision(),
-                change.map(Change::author).orElse(write.who()),
-                write.message(),
-                moves,
-                result.outcome() == Outcome.IN_PROGRESS ? result.rollout() : 0);
+        return new UndoTarget("write " + write.revision(), write.revision(), author, write.message(), moves, rollout);
+    }
+
+    private boolean isLast(AuditedWrite write, Coordinate file) {
+        return findLast(file, each -> !hasFailed(each))
+                .filter(last -> last.revision() == write.revision())
+                .isPresent();
     }
 
     private static String explainIrreversible(Edit edit) {

@@ -92,6 +92,46 @@ final class ProtectedEnvironmentIT {
     }
 
     @Test
+    void harmfulCanaryRule_staysOnOneInstance_andAGoodOneReachesItsInstances() {
+        List<Config> instances = start("ruled", 3);
+        String file = awaitBusy("ruled");
+
+        assertThat(attune.refused(
+                        "status=500\nbanner=welcome\nfeature=true\n", "canary", "set", file, "trial", "-f", "-"))
+                .contains(STAGE, "was rolled back", "stopped on the canary ruled/");
+        assertThat(harmed).filteredOn(each -> each.startsWith("ruled/")).hasSize(1);
+        assertThat(ok("canary list " + file)).doesNotContain("trial");
+
+        assertThat(attune.ok("status=200\nbanner=hello\nfeature=true\n", "canary", "set", file, "trial", "-f", "-"))
+                .contains("applied on 3 of 3");
+        assertThat(instances).allMatch(each -> each.getString("banner", "").equals("hello"));
+    }
+
+    @Test
+    void harmfulCanaryRuleOfOneInstance_isDroppedByTheBakeTime() {
+        start("narrow", 8);
+        String file = awaitBusy("narrow");
+        attune.run("", "history", "prod/narrow", "--wait");
+
+        var result = attune.run(
+                "status=500\nbanner=welcome\nfeature=true\n",
+                "canary",
+                "set",
+                file,
+                "trial",
+                "-f",
+                "-",
+                "--label",
+                "name=i1");
+
+        assertThat(result.text()).contains("no canary: the rule changes the values of fewer than two instances");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(ok("history prod/narrow")).contains("undone by attune:bake-time"));
+        assertThat(ok("canary list " + file)).doesNotContain("trial");
+        assertThat(harmed).filteredOn(each -> each.startsWith("narrow/")).containsExactly("narrow/i1");
+    }
+
+    @Test
     void rollbackThatNoGuardDecided_namesACommandThatRepeatsTheWrite() {
         AtomicBoolean fails = new AtomicBoolean(true);
         for (Config each : start("brittle", 3))
@@ -305,7 +345,8 @@ final class ProtectedEnvironmentIT {
         attune.ok("status=200\nbanner=welcome\nfeature=true\n", "put", toFile(application), "-f", "-");
         for (int i = 1; i <= instances; i++) {
             String name = application + "/i" + i;
-            Config config = client.config(InstanceSpec.of("i" + i, "prod", application));
+            Config config = client.config(
+                    new InstanceSpec("i" + i, "prod", application, "default", "", "", Map.of("name", "i" + i)));
             BoundRecord<Shop> shop = config.bind("", Shop.class);
             config.signals().source(report -> {
                 if (shop.get().status != 200) harmed.add(name);

@@ -20,6 +20,7 @@ import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.IntendedOption;
 import dev.attune.cli.command.support.MessageOption;
+import dev.attune.cli.command.support.StrategyOption;
 import dev.attune.cli.output.Table;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -51,6 +52,10 @@ public final class CanaryCommands {
 
     private static ApiPath path(Coordinate file, String rule) {
         return ApiPath.file(file).resolve("gray", rule);
+    }
+
+    private static String describeDelivery(ApiClient client) {
+        return client.delivery().map(applied -> "; " + applied).orElse("");
     }
 
     /** @param given null for the content that the rule has */
@@ -150,8 +155,12 @@ public final class CanaryCommands {
         @Mixin
         EmergencyOption emergency = new EmergencyOption();
 
+        @Mixin
+        StrategyOption strategy = new StrategyOption();
+
         @Override
         public Integer call() throws IOException {
+            if (submit && strategy.word() != null) throw new IllegalArgumentException("--submit takes no --strategy");
             EncodedContent content = EncodedContent.of(
                     source == null
                             ? null
@@ -170,16 +179,19 @@ public final class CanaryCommands {
             }
             ApiPath path = emergency
                     .addTo(intended.addTo(path(argument.file(), rule)))
+                    .query("strategy", strategy.word())
                     .queryUnlessEmpty("message", message.text());
             var body = new GrayRuleRequest(
                     content.text(), applications, addresses, labels, percent, position, content.base64());
-            var done = context.client().call(ApiRequest.json("PUT", path, body), PublishResponse.class);
+            ApiClient client = context.client();
+            var done = client.call(ApiRequest.json("PUT", path, body), PublishResponse.class);
             context.answer(
                     done.json(),
-                    () -> source == null
-                            ? "rule " + rule + " applies to other instances now"
-                            : "rule " + rule + " gives its instances release "
-                                    + done.body().info().release());
+                    () -> (source == null
+                                    ? "rule " + rule + " applies to other instances now"
+                                    : "rule " + rule + " gives its instances release "
+                                            + done.body().info().release())
+                            + describeDelivery(client));
             return 0;
         }
     }
@@ -248,10 +260,7 @@ public final class CanaryCommands {
                     .queryUnlessEmpty("message", message.text());
             ApiClient client = context.client();
             JsonNode done = client.call(ApiRequest.of("POST", path));
-            context.answer(
-                    done,
-                    () -> "all instances get the content of rule " + rule
-                            + client.delivery().map(applied -> "; " + applied).orElse(""));
+            context.answer(done, () -> "all instances get the content of rule " + rule + describeDelivery(client));
             return 0;
         }
     }
@@ -266,10 +275,18 @@ public final class CanaryCommands {
         @Parameters(index = "1", paramLabel = "RULE", description = "The name of the rule.")
         String rule = "";
 
+        @Mixin
+        IntendedOption intended = new IntendedOption();
+
+        @Mixin
+        StrategyOption strategy = new StrategyOption();
+
         @Override
         public Integer call() {
-            JsonNode done = context.client().call(ApiRequest.of("DELETE", path(argument.file(), rule)));
-            context.answer(done, () -> "dropped rule " + rule);
+            ApiPath path = intended.addTo(path(argument.file(), rule)).query("strategy", strategy.word());
+            ApiClient client = context.client();
+            JsonNode done = client.call(ApiRequest.of("DELETE", path));
+            context.answer(done, () -> "dropped rule " + rule + describeDelivery(client));
             return 0;
         }
     }

@@ -88,8 +88,13 @@ public final class RollbackRunner {
         Long rollout = done.body().abortedRollout();
         context.answer(
                 done.json(),
-                () -> "aborting rollout " + rollout + ". To follow it, run: attune rollout watch " + environment + " "
-                        + (plan.write() == null ? rollout : "--write " + plan.write()));
+                () -> rollout == null
+                        ? "rolled back the canary rule"
+                                + client.delivery()
+                                        .map(applied -> "; " + applied)
+                                        .orElse("")
+                        : "aborting rollout " + rollout + ". To follow it, run: attune rollout watch " + environment
+                                + " " + (plan.write() == null ? rollout : "--write " + plan.write()));
         return 0;
     }
 

@@ -168,8 +168,7 @@ public final class Coordinator {
 
             @Override
             public Transition progressive(Strategy.Progressive progressive) {
-                // Vote first, so that no instance is restarted for a release that another one rejects.
-                if (record.plan().restarts().isRequested()) return Moves.advance(rollout, Phase.CAN_COMMIT, now);
+                if (record.votesBeforeStages()) return Moves.advance(rollout, Phase.CAN_COMMIT, now);
                 return new StageSequence(rollout, progressive, around).enterNext();
             }
 

@@ -76,13 +76,23 @@ final class StageSequence {
         if (input.elapsedMillis() < stage.minimumMillis() || isCanaryAway()) return Optional.empty();
         boolean passed = verdict != null && verdict.at(record.step()) == VerdictRecord.Judgement.PASSED;
         if (!passed && awaitsProtection(stage)) return Optional.empty();
-        if (!stage.judged() || passed) return Optional.of(enterNext());
+        if (!stage.judged() || passed) return Optional.of(enterNext(describeUnjudged(passed)));
         if (!overdue) return Optional.empty();
         String cause = verdict != null && verdict.step() == record.step() ? verdict.reason() : "";
         return Optional.of(leaveUndecided(
                 cause.isEmpty()
                         ? "no verdict on stage " + number + " in time"
                         : "no verdict on stage " + number + " in time: " + cause));
+    }
+
+    /** Returns what the guards of a protected first stage have left open; empty for any other stage. */
+    private String describeUnjudged(boolean passed) {
+        VerdictRecord verdict = input.verdict();
+        if (verdict == null
+                || verdict.step() != record.step()
+                || !plan.mayBeProtected(record.at().stage())) return "";
+        if (!passed) return VerdictCause.UNJUDGED.encode("the release: its guards gave no verdict in time");
+        return verdict.cause() == VerdictCause.UNJUDGED ? verdict.reason() : "";
     }
 
     /** The guards of a protected first stage decide after twice its duration at the latest. A stage without guards has no verdict. */

@@ -104,8 +104,17 @@ public sealed interface Strategy {
             return new Progressive(all, tolerance, applyMillis, verdictMillis, undecided, undoMillis);
         }
 
+        /** Returns this strategy with a {@linkplain #mayBeProtected protected stage}. That replaces a shorter first stage of its own form. */
+        public Progressive withProtectedStage(long millis) {
+            Stage first = Stage.count(1, millis, false);
+            if (!mayBeProtected(0) || stages.get(0).minimumMillis() > millis) return startingWith(first);
+            List<Stage> all =
+                    Stream.concat(Stream.of(first), stages.stream().skip(1)).toList();
+            return new Progressive(all, tolerance, applyMillis, verdictMillis, undecided, undoMillis);
+        }
+
         /**
-         * Returns whether a stage has the form of the protected stage that precedes those of a rollout policy. It is not {@linkplain Stage#judged
+         * Returns whether a stage has the form of the first stage in a protected environment. It is not {@linkplain Stage#judged
          * judged}, so that it never pauses for lack of a verdict. Only {@code RolloutKeys.firstGuards} tells it from a stage without guards.
          */
         public boolean mayBeProtected(int index) {

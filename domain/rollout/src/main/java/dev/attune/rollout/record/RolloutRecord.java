@@ -45,6 +45,21 @@ public record RolloutRecord(
                 new RolloutTimestamps(nowMillis, nowMillis));
     }
 
+    /**
+     * Returns a new record in {@link Phase#PENDING} that has passed the queue at once, and so {@linkplain #votesBeforeStages votes before its stages}.
+     */
+    public static RolloutRecord createdToVote(long number, RolloutPlan plan, long nowMillis) {
+        return created(number, plan, Phase.QUEUED, nowMillis).movedTo(Phase.PENDING, "", nowMillis);
+    }
+
+    /**
+     * Returns whether a pending staged rollout begins with a vote. One at its first step is a tuning step, or a write whose instances have voted.
+     * Those vote only so that no instance is restarted for a release that another one rejects.
+     */
+    public boolean votesBeforeStages() {
+        return step() > 1 || plan.restarts().isRequested();
+    }
+
     public String environment() {
         return plan.environment();
     }

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class CanaryAnalyzer {
     private static final Logger LOG = LoggerFactory.getLogger(CanaryAnalyzer.class);
-    // A protected stage before those of a rollout policy has its own guards and its own watch.
+    // The first stage of a rollout in a protected environment has its own guards and its own watch.
     private static final String FIRST_STAGE = "/first";
 
     private final Dependencies dependencies;

@@ -74,10 +74,10 @@ final class ProtectedStage {
         blame = null;
         if (reviews.isEmpty()) return verdict(record, Judgement.UNDECIDED, "no instance has the release yet");
         Steps steps = traffic.steps();
-        // The time that a canary takes to restart does not count, and neither does that of an earlier test.
+        // The time in the queue does not count, nor that of a restart or of an earlier test.
         boolean beganLate = record.plan().restarts().isRequested() || record.isSecondTest() || !idleSteps.isEmpty();
         startMillis =
-                Math.min(startMillis, beganLate ? changedMillis : record.times().createdMillis());
+                Math.min(startMillis, beganLate ? changedMillis : record.times().phaseMillis());
         // A canary that replaces a stopped one late still gets a whole stage.
         boolean overdue = nowMillis
                 >= Math.max(

@@ -8,16 +8,17 @@ import dev.attune.http.WriteQueuedException;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Digests;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.delivery.WriteQueue.Presence;
 import dev.attune.services.delivery.WriteQueue.Ticket;
 import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.PreparedWrite;
@@ -32,6 +33,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -103,7 +105,9 @@ final class CanaryTurn {
 
     /** Waits for the earlier writes that have one of its files. */
     void awaitFiles() {
-        if (own != null && !own.write().replacedBy().isEmpty()) refuseAsReplaced(own);
+        if (own != null && !own.write().replacedBy().isEmpty())
+            throw refuse("Nothing was published: while this write waited, a later write by "
+                    + own.write().replacedBy() + " set the same key. Repeat it if you still want it.");
         if (own != null && own.write().presence() == Presence.AWAY)
             parts.queue.markPresence(view, own, Presence.RETRYING);
         await(
@@ -112,15 +116,11 @@ final class CanaryTurn {
                 ticket -> ticket.write().files().keySet().stream().anyMatch(files::contains));
     }
 
-    private void refuseAsReplaced(Ticket ticket) {
+    private AttuneException refuse(String reason) {
         // An optimistic attempt would be repeated, without the ticket.
         view.requireCurrent();
-        parts.queue.leave(ticket);
-        throw new AttuneException(
-                ErrorCode.FAILED_PRECONDITION,
-                "Nothing was published: while this write waited, a later write by "
-                        + ticket.write().replacedBy()
-                        + " set the same key. Repeat it if you still want it.");
+        if (own != null) parts.queue.leave(own);
+        return new AttuneException(ErrorCode.FAILED_PRECONDITION, reason);
     }
 
     /** Returns a write that keeps the earlier writes of its keys, which are still in the queue, from overwriting it. */
@@ -141,13 +141,39 @@ final class CanaryTurn {
                 ticket -> !Collections.disjoint(listUsers(), ticket.write().applications()));
     }
 
+    /** Waits for the rollouts that change other keys of its files, because a file has only one set of canaries. */
+    void awaitRollouts(List<Long> numbers) {
+        Optional<RolloutRecord> running = numbers.stream()
+                .flatMap(number -> view.get(RolloutKeys.record(plan.environment(), number)).stream())
+                .map(stored -> RolloutRecordCodec.decodeRecord(stored.value()))
+                .findFirst();
+        if (running.filter(RolloutRecord::paused).isPresent())
+            throw refuse("Nothing was published: the write can be tested only after rollout "
+                    + running.get().number()
+                    + " of the same file, which is paused. Resume or abort it, or skip the test with --intended.");
+        await(running, List.of());
+    }
+
+    /** A write that is queued behind a staged rollout may not begin for hours, and holds nobody up. */
     private List<RolloutRecord> listStages() {
-        if (stages == null)
-            stages = RecentRollouts.list(view, plan.environment()).stream()
-                    .filter(each -> each.kind() == RolloutKind.PROTECTED_WRITE
-                            && !each.phase().isEnd())
-                    .toList();
+        if (stages != null) return stages;
+        List<RolloutRecord> open = RecentRollouts.list(view, plan.environment()).stream()
+                .filter(each -> !each.phase().isEnd())
+                .toList();
+        Set<Coordinate> inRollouts = open.stream()
+                .filter(each -> each.kind() == RolloutKind.RELEASE)
+                .flatMap(each -> listFiles(each).stream())
+                .collect(Collectors.toSet());
+        stages = open.stream()
+                .filter(each -> each.kind() == RolloutKind.PROTECTED_WRITE)
+                .filter(each -> each.phase() != Phase.QUEUED
+                        || (!each.paused() && Collections.disjoint(listFiles(each), inRollouts)))
+                .toList();
         return stages;
+    }
+
+    private static List<Coordinate> listFiles(RolloutRecord rollout) {
+        return rollout.plan().files().stream().map(FileMove::file).toList();
     }
 
     private Map<String, List<String>> listKeys() {
@@ -167,9 +193,8 @@ final class CanaryTurn {
 
     private Set<String> listTested(RolloutRecord stage) {
         // A pending rollout does not have all its targets yet.
-        if (stage.phase() == Phase.PENDING)
-            return parts.applications.listConnected(
-                    view, stage.plan().files().stream().map(FileMove::file).toList());
+        if (stage.phase() == Phase.PENDING || stage.phase() == Phase.QUEUED)
+            return parts.applications.listConnected(view, listFiles(stage));
         return view.firstKeys(RolloutKeys.instances(plan.environment(), stage.number()), 0).stream()
                 .flatMap(key -> RolloutKeys.parse(key).stream())
                 .map(each -> ((RolloutKeys.Address.OfInstance) each).instance().application())
@@ -177,9 +202,12 @@ final class CanaryTurn {
     }
 
     private void await(Predicate<RolloutRecord> overlapsStage, Predicate<Ticket> overlapsTicket) {
-        Optional<RolloutRecord> stage =
-                listStages().stream().filter(overlapsStage).findFirst();
-        List<Ticket> overlapping = earlier.stream().filter(overlapsTicket).toList();
+        await(
+                listStages().stream().filter(overlapsStage).findFirst(),
+                earlier.stream().filter(overlapsTicket).toList());
+    }
+
+    private void await(Optional<RolloutRecord> stage, List<Ticket> overlapping) {
         if (stage.isEmpty() && overlapping.isEmpty()) return;
         view.beforeWaiting();
         if (own == null) {
@@ -229,25 +257,31 @@ final class CanaryTurn {
 
     /** Returns a write that leaves the queue when it is committed or refused. */
     PreparedWrite leaveAfter(PreparedWrite write) {
-        Ticket ticket = own;
-        if (ticket == null) return write;
+        if (own == null) return write;
         PreparedWrite.Committer committer = write.committer();
-        return new PreparedWrite(write.plan(), write.writes(), (all, onRefusal) -> {
-            DeliveryStatus status;
-            try {
-                status = committer != null
+        return new PreparedWrite(
+                write.plan(),
+                write.writes(),
+                (all, onRefusal) -> leaveAfter(() -> committer != null
                         ? committer.commit(all, onRefusal)
                         : write.statusWithoutVote()
                                 .at(
                                         all.operations().isEmpty()
                                                 ? view.revision()
-                                                : view.commit(all.conditions(), all.operations()));
-            } catch (AttuneException e) {
-                if (e.code().retry() != ErrorCode.Retry.SAFE) parts.queue.leave(ticket);
-                throw e;
-            }
-            parts.queue.leave(ticket);
-            return status;
-        });
+                                                : view.commit(all.conditions(), all.operations()))));
+    }
+
+    /** Leaves the queue when a commit succeeds or is refused. */
+    <T> T leaveAfter(Supplier<T> commit) {
+        if (own == null) return commit.get();
+        T result;
+        try {
+            result = commit.get();
+        } catch (AttuneException e) {
+            if (e.code().retry() != ErrorCode.Retry.SAFE) parts.queue.leave(own);
+            throw e;
+        }
+        parts.queue.leave(own);
+        return result;
     }
 }

@@ -8,10 +8,12 @@ import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.metrics.MetricsText;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.RolloutPlan;
-import dev.attune.rollout.plan.Stage;
+import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.rules.FleetRules;
 import dev.attune.rollout.rules.FleetTally;
@@ -46,6 +48,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -137,10 +140,8 @@ public final class CheckedDelivery implements InstanceDelivery {
     private PreparedWrite prepare(StoreView view, Order order, @Nullable CanaryTurn canary) {
         ReleaseGate.AdmittedPlan plan = order.plan();
         if (!order.isUrgent()) turns.awaitTurn(view, plan);
-        if (canary != null || order.checks() == RequiredChecks.INCIDENT)
-            rollouts.findTuningStep(view, plan.environment(), plan.listLocks())
-                    .ifPresent(step -> turns.displace(view, plan, step));
-        if (order.strategy() == WriteStrategy.IMMEDIATE || !plan.allowsVote())
+        if (canary != null || order.checks() == RequiredChecks.INCIDENT) displaceTuningStep(view, plan);
+        if (!order.checks().hasVote() || !plan.allowsVote())
             return new PreparedWrite(plan, toWrites(view, order), DeliveryStatus.NONE);
         InstanceScope scope = findScope(plan.files());
         if (!votes.mayHaveVoters(view, scope)) {
@@ -155,14 +156,9 @@ public final class CheckedDelivery implements InstanceDelivery {
         ProposedWrite proposal = ProposedWrite.of(writes.operations(), view.revision());
         WriteVotes.Ballot ballot = new WriteVotes.Ballot(view, order, scope, undoable.get(), proposal);
         if (plan.editsRule() && !store.allowsCurrentFormat()) return prepareWithoutLock(ballot, writes);
-        if (canary != null) {
-            Optional<String> obstacle = findObstacleToCanary(ballot, canary);
-            if (obstacle.isEmpty()) return prepareCanary(ballot);
-            RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + obstacle.get());
-        }
-        order.checks()
-                .describeException()
-                .ifPresent(why -> RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + why));
+        if (canary != null && allowsTest(findObstacleToCanary(view, order, proposal, canary)))
+            return prepareCanary(ballot);
+        noteException(order);
         boolean votesInRollout = order.strategy() == WriteStrategy.ATOMIC || proposal.measure() > PROPOSAL_BYTES_MAX;
         if (votesInRollout) {
             view.beforeWaiting();
@@ -172,36 +168,73 @@ public final class CheckedDelivery implements InstanceDelivery {
         return new PreparedWrite(plan, writes, (all, onRefusal) -> votes.deliver(ballot, all, onRefusal));
     }
 
-    /** Returns why the write of a protected environment gets no canary. It may first wait for another write, or end a tuning step. */
-    private Optional<String> findObstacleToCanary(WriteVotes.Ballot ballot, CanaryTurn turn) {
-        StoreView view = ballot.view();
-        ReleaseGate.AdmittedPlan plan = ballot.order().plan();
+    @Override
+    public <T> T startInTurn(
+            StoreView view, Order order, boolean queued, Function<Optional<Strategy.Progressive>, T> start) {
+        ReleaseGate.AdmittedPlan plan = order.plan();
+        if (!order.checks().hasTest() || !votes.mayHaveVoters(view, findScope(plan.files()))) {
+            if (!queued) turns.awaitTurn(view, plan);
+            noteException(order);
+            return start.apply(Optional.empty());
+        }
+        if (queued) return start.apply(planTest(findTrafficGap(view, plan, readTraffic(view, plan))));
+        CanaryTurn turn = new CanaryTurn(canaries, view, order);
+        turn.awaitFiles();
+        turns.awaitTurn(view, plan);
+        displaceTuningStep(view, plan);
+        ProposedWrite proposal = ProposedWrite.of(plan.toWrites().operations(), view.revision());
+        Optional<Strategy.Progressive> test = planTest(findObstacleToCanary(view, order, proposal, turn));
+        return turn.leaveAfter(() -> start.apply(test));
+    }
+
+    private Optional<Strategy.Progressive> planTest(Optional<String> obstacle) {
+        return allowsTest(obstacle)
+                ? Optional.of(WriteRollouts.planTest(survey.get().steps()))
+                : Optional.empty();
+    }
+
+    /** Tells the writer why there is no test. */
+    private static boolean allowsTest(Optional<String> obstacle) {
+        obstacle.ifPresent(why -> RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + why));
+        return obstacle.isEmpty();
+    }
+
+    private static void noteException(Order order) {
+        if (order.plan().files().get(0).environment().delivery().protect())
+            order.checks()
+                    .describeException()
+                    .ifPresent(why -> RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + why));
+    }
+
+    /** Ends the attempt if a tuning step is changing one of the write's keys. */
+    private void displaceTuningStep(StoreView view, ReleaseGate.AdmittedPlan plan) {
+        rollouts.findTuningStep(view, plan.environment(), plan.listLocks())
+                .ifPresent(step -> turns.displace(view, plan, step));
+    }
+
+    /** Returns why the write of a protected environment gets no canary. It may first wait for another write or rollout, or end a tuning step. */
+    private Optional<String> findObstacleToCanary(
+            StoreView view, Order order, ProposedWrite proposal, CanaryTurn turn) {
+        ReleaseGate.AdmittedPlan plan = order.plan();
+        if (proposal.measure() > PROPOSAL_BYTES_MAX) return Optional.of(TOO_LARGE);
+        CanaryChoice choice = readTraffic(view, plan);
+        if (!choice.hasCandidate()) return findTrafficGap(view, plan, choice);
         List<RolloutLock> locks = plan.files().stream()
                 .flatMap(each -> each.pointer().stream())
                 .flatMap(pointer -> pointer.locks().stream())
                 .toList();
         Optional<RolloutRecord> step = rollouts.findTuningStep(view, plan.environment(), locks);
-        if (locks.stream()
-                .anyMatch(lock -> step.isEmpty() || lock.rollout() != step.get().number()))
-            return Optional.of("a rollout is changing other keys of the file");
-        if (ballot.proposal().measure() > PROPOSAL_BYTES_MAX) return Optional.of(TOO_LARGE);
-        view.beforeWaiting();
-        String application = ballot.scope().application();
-        CanaryChoice choice = new CanaryChoice(survey.get().run(ballot.scope()).orElse(null));
-        Map<String, ConnectedReaders> readers = canaries.applications().listReaders(view, listFiles(plan));
-        if (!choice.hasCandidate())
-            return Optional.of(
-                    application.isEmpty()
-                            ? "no application has enough instances and requests"
-                            : choice.explainTrafficGap(
-                                    application, readers.getOrDefault(application, ConnectedReaders.NONE)));
+        turn.awaitRollouts(locks.stream()
+                .map(RolloutLock::rollout)
+                .filter(number -> step.isEmpty() || number != step.get().number())
+                .toList());
         // The stage gives every affected application a canary, also one whose traffic would not justify it.
         turn.awaitApplications();
-        WriteVotes.DryRunResult result = votes.runDry(ballot.scope(), ballot.proposal(), view.revision());
+        WriteVotes.DryRunResult result = votes.runDry(findScope(plan.files()), proposal, view.revision());
+        Map<String, ConnectedReaders> readers = canaries.applications().listReaders(view, listFiles(plan));
         if (plan.editsRule()) {
             FileSnapshot file = plan.files().get(0);
-            readers = canaries.applications()
-                    .selectListeners(view, readers, file, ballot.proposal().readPointer(file.file()));
+            readers = canaries.applications().selectListeners(view, readers, file, proposal.readPointer(file.file()));
             if (CanaryChoice.reachesTooFew(result.votes(), readers))
                 return Optional.of("the rule changes the values of fewer than two instances");
         }
@@ -209,8 +242,10 @@ public final class CheckedDelivery implements InstanceDelivery {
                 result.votes(),
                 result.forecasts(),
                 readers,
-                plan.files().get(0).environment().restart());
+                order.restarts().isRequested()
+                        || plan.files().get(0).environment().restart());
         if (obstacle.isPresent()) return obstacle;
+        if (order.strategy() == WriteStrategy.ATOMIC) requireAllVotes(result.votes());
         step.ifPresent(each -> turns.displace(view, plan, each));
         if (readers.values().stream().anyMatch(ConnectedReaders::needsListeners))
             RequestWarnings.addDeliveryNote(ProtectedWrites.NON_VOTERS);
@@ -230,6 +265,27 @@ public final class CheckedDelivery implements InstanceDelivery {
         });
     }
 
+    /** The later votes of a tested write leave a silent instance out, and an atomic one must not. */
+    private static void requireAllVotes(FleetTally tally) {
+        tally.describeSilence(any -> true).ifPresent(silence -> {
+            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "Nothing was published: " + silence);
+        });
+    }
+
+    private CanaryChoice readTraffic(StoreView view, ReleaseGate.AdmittedPlan plan) {
+        view.beforeWaiting();
+        return new CanaryChoice(survey.get().run(findScope(plan.files())).orElse(null));
+    }
+
+    private Optional<String> findTrafficGap(StoreView view, ReleaseGate.AdmittedPlan plan, CanaryChoice choice) {
+        if (choice.hasCandidate()) return Optional.empty();
+        String application = findScope(plan.files()).application();
+        if (application.isEmpty()) return Optional.of("no application has enough instances and requests");
+        Map<String, ConnectedReaders> readers = canaries.applications().listReaders(view, listFiles(plan));
+        return Optional.of(
+                choice.explainTrafficGap(application, readers.getOrDefault(application, ConnectedReaders.NONE)));
+    }
+
     /** The instances vote as on any write, so a refusal is as quick and leaves no rollout. */
     private PreparedWrite prepareCanary(WriteVotes.Ballot ballot) {
         PlannedWrites writes =
@@ -240,18 +296,6 @@ public final class CheckedDelivery implements InstanceDelivery {
             return rollouts.toOpen(Objects.requireNonNull(writes.rollout()), revision)
                     .afterVote(tally.countAgreed());
         });
-    }
-
-    @Override
-    public Optional<Stage> planProtectedStage(StoreView view, ReleaseGate.AdmittedPlan plan, String governed) {
-        if (RequiredChecks.ofStaged(plan) != RequiredChecks.STAGES) return Optional.empty();
-        Set<String> others = canaries.applications().listConnected(view, listFiles(plan));
-        others.remove(governed);
-        if (others.isEmpty()) return Optional.empty();
-        CanaryChoice choice =
-                new CanaryChoice(survey.get().run(findScope(plan.files())).orElse(null));
-        if (others.stream().allMatch(each -> choice.findTrafficGap(each).isPresent())) return Optional.empty();
-        return Optional.of(WriteRollouts.planFirstStage(survey.get().steps()));
     }
 
     @Override

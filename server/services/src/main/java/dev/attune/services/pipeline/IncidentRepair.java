@@ -2,6 +2,7 @@ package dev.attune.services.pipeline;
 
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.http.RequestWarnings;
+import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import java.util.List;
 import java.util.Map;
@@ -19,18 +20,19 @@ public record IncidentRepair(SortedMap<String, String> incidents) {
     /** Returns the write with its audit record, and tells its author. */
     PreparedWrite mark(PreparedWrite write, Audit audit) {
         if (write.writes().listMoves().isEmpty()) return write;
+        PlannedWrites writes = write.writes().with(List.of(), announce(write.plan(), audit));
+        return new PreparedWrite(write.plan(), writes, write.statusWithoutVote(), write.committer());
+    }
+
+    /** Tells the author of a write, and returns its audit records. */
+    public List<Operation> announce(ReleaseGate.AdmittedPlan plan, Audit audit) {
         Map.Entry<String, String> first = incidents.entrySet().iterator().next();
         RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + first.getKey()
                 + " is already failing, so the write goes out at once and is not undone automatically: "
                 + first.getValue());
         List<String> applications = incidents.keySet().stream()
-                .map(each -> write.plan().environment() + "/" + each)
+                .map(each -> plan.environment() + "/" + each)
                 .toList();
-        PlannedWrites writes = write.writes()
-                .with(
-                        List.of(),
-                        audit.recordTargets(
-                                write.plan().metadata().author(), AUDIT_ACTION, applications, first.getValue()));
-        return new PreparedWrite(write.plan(), writes, write.statusWithoutVote(), write.committer());
+        return audit.recordTargets(plan.metadata().author(), AUDIT_ACTION, applications, first.getValue());
     }
 }

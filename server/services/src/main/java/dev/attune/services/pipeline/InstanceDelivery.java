@@ -3,11 +3,12 @@ package dev.attune.services.pipeline;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.RestartPlan;
-import dev.attune.rollout.plan.Stage;
+import dev.attune.rollout.plan.Strategy;
 import dev.attune.services.keyspace.StoreView;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The part of a delivery that involves the instances. The {@link WritePipeline} calls it on worker threads; the methods block. */
 public interface InstanceDelivery {
@@ -56,7 +57,7 @@ public interface InstanceDelivery {
             return checks.isUrgent() && (checks == RequiredChecks.INCIDENT || !plan.editsRule());
         }
 
-        Order asRepair() {
+        public Order asRepair() {
             return new Order(plan, strategy, change, replaced, restarts, RequiredChecks.INCIDENT);
         }
     }
@@ -84,9 +85,15 @@ public interface InstanceDelivery {
     /** Returns the writes of an order, and how to commit them. Writes nothing. */
     PreparedWrite prepare(StoreView view, Order order);
 
-    /** Returns the stage that must precede those of the rollout policy of {@code governed}, because the plan reaches another protected application. */
-    default Optional<Stage> planProtectedStage(StoreView view, ReleaseGate.AdmittedPlan plan, String governed) {
-        return Optional.empty();
+    /**
+     * Starts a rollout when its turn has come, as {@link #prepare} delivers a write. The rollout holds the vote itself.
+     *
+     * @param queued whether the rollout waits for other rollouts of its files, so that its writer need not
+     * @param start stores the rollout. It gets the strategy of the test on a canary, unless the write gets none
+     */
+    default <T> T startInTurn(
+            StoreView view, Order order, boolean queued, Function<Optional<Strategy.Progressive>, T> start) {
+        return start.apply(Optional.empty());
     }
 
     /** Asks the instances about writes that were planned at this revision and will not be committed. */

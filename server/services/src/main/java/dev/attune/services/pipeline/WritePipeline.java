@@ -7,7 +7,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.RestartPlan;
-import dev.attune.rollout.plan.Stage;
+import dev.attune.rollout.plan.Strategy;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.files.DeclaredValues;
@@ -265,9 +265,23 @@ public final class WritePipeline {
         return plan;
     }
 
-    /** See {@link InstanceDelivery#planProtectedStage}. */
-    public Optional<Stage> planProtectedStage(StoreView view, ReleaseGate.AdmittedPlan plan, String governed) {
-        return delivery.planProtectedStage(view, plan, governed);
+    /** Works like {@link #admit}, for a caller that waits in {@link #startInTurn}. */
+    public ReleaseGate.AdmittedPlan admitRollout(StoreView view, Batch batch) {
+        return admitter.admit(view, batch);
+    }
+
+    /** See {@link InstanceDelivery#findRepair}. */
+    public Optional<IncidentRepair> findRepair(StoreView view, InstanceDelivery.Order order) {
+        return delivery.findRepair(view, order);
+    }
+
+    /** See {@link InstanceDelivery#startInTurn}. */
+    public <T> T startInTurn(
+            StoreView view,
+            InstanceDelivery.Order order,
+            boolean queued,
+            Function<Optional<Strategy.Progressive>, T> start) {
+        return delivery.startInTurn(view, order, queued, start);
     }
 
     /** Returns the writes of a batch on the newest state, for a caller that does not retry. */

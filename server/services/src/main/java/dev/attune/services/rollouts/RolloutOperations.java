@@ -1,6 +1,5 @@
 package dev.attune.services.rollouts;
 
-import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.config.change.Change;
 import dev.attune.config.instance.FleetView;
@@ -10,14 +9,12 @@ import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.TxnAttachments;
-import dev.attune.config.settings.DeliveryDefaults;
-import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.http.Json;
-import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
@@ -28,7 +25,6 @@ import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.plan.RolloutPlan;
-import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Phase;
@@ -50,8 +46,11 @@ import dev.attune.services.outcomes.RolloutHistory;
 import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.IncidentRepair;
+import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.ReleaseGate;
+import dev.attune.services.pipeline.RequiredChecks;
 import dev.attune.services.pipeline.WriteChecks;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.pipeline.WriteRecords;
@@ -133,21 +132,15 @@ public final class RolloutOperations {
                     .withExemptions(load.intended() ? Set.of(Exemption.INTENDED) : Set.of());
             Batch batch =
                     new Batch(load.items(), metadata, load.change().isEmpty() ? Clearance.ROLLOUT : Clearance.FULL);
-            ReleaseGate.AdmittedPlan plan = admit(view, batch, request);
-            boolean given = request.choice() == RolloutRequest.Choice.GIVEN;
-            Optional<PolicyRollout> policy = given ? Optional.empty() : plan.findPolicy();
-            RolloutRequest chosen = RestartDefaults.apply(
-                    reads, environment, given ? request : applyPolicy(environment, request, policy));
-            Optional<Stage> first = policy.flatMap(each -> pipeline.planProtectedStage(view, plan, each.application()));
-            if (first.isPresent()) {
-                chosen = chosen.startingWith(first.get());
-                load = load.with(number -> WriteRollouts.markFirstStage(environment, number));
-            }
+            ReleaseGate.AdmittedPlan plan = request.taken() == RolloutRequest.Taken.REFUSE
+                    ? pipeline.admitRollout(view, batch)
+                    : pipeline.admitDuringRollout(view, batch, false);
+            RolloutRequest chosen = applyPolicy(request, plan);
             checkGuards(environment, load, chosen.guards(), checked);
             Set<Long> awaited = request.taken() == RolloutRequest.Taken.REFUSE ? Set.of() : plan.findRunningRollouts();
-            pipeline.checks().runBeforeStart(plan);
-            RolloutRequest.Load audited = given ? auditOverride(environment, request, plan, load, who) : load;
-            return new Started(commit(view, environment, plan, chosen, audited, metadata, !awaited.isEmpty()), awaited);
+            if (request.choice() == RolloutRequest.Choice.GIVEN)
+                load = auditOverride(environment, request, plan, load, who);
+            return new Started(startChecked(view, plan, chosen, load, !awaited.isEmpty()), awaited);
         });
         // Only now is it certain that another rollout takes over.
         if (request.taken() == RolloutRequest.Taken.OVERRIDE)
@@ -155,22 +148,40 @@ public final class RolloutOperations {
         return started.record;
     }
 
-    private ReleaseGate.AdmittedPlan admit(StoreView view, Batch batch, RolloutRequest request) {
-        return request.taken() == RolloutRequest.Taken.REFUSE
-                ? pipeline.admit(view, batch)
-                : pipeline.admitDuringRollout(view, batch, false);
+    /** Starts a rollout with its {@link RequiredChecks}. A test replaces a strategy without stages, and precedes the stages of any other. */
+    private RolloutRecord startChecked(
+            StoreView view,
+            ReleaseGate.AdmittedPlan plan,
+            RolloutRequest request,
+            RolloutRequest.Load load,
+            boolean queued) {
+        boolean staged = request.strategy() instanceof Strategy.Progressive;
+        RolloutRequest full = RestartDefaults.apply(reads, plan.environment(), request);
+        InstanceDelivery.Order usual = new InstanceDelivery.Order(
+                plan,
+                request.toAgreement(),
+                load.change(),
+                Set.of(),
+                Objects.requireNonNull(full.restarts()),
+                staged ? RequiredChecks.ofStaged(plan) : RequiredChecks.of(plan, request.toAgreement()));
+        Optional<IncidentRepair> repair = staged ? Optional.empty() : pipeline.findRepair(view, usual);
+        InstanceDelivery.Order order = repair.isPresent() ? usual.asRepair() : usual;
+        return pipeline.startInTurn(view, order, queued, test -> {
+            pipeline.checks().runBeforeStart(plan);
+            RolloutRequest.Load all = load;
+            for (Operation each :
+                    repair.map(found -> found.announce(plan, audit)).orElse(List.of())) all = all.with(number -> each);
+            if (test.isPresent() && staged)
+                all = all.with(number -> WriteRollouts.markFirstStage(plan.environment(), number));
+            RolloutRequest tested = test.map(each -> staged ? full.startingWith(each) : full.asTest(each))
+                    .orElse(full);
+            return commit(view, plan.environment(), plan, tested, all, plan.metadata(), queued);
+        });
     }
 
     /** See {@link WriteChecks#runAfterStart}. */
     void checkStarted(RolloutRecord record) {
         pipeline.checks().runAfterStart(record);
-    }
-
-    private DeliveryDefaults readDelivery(String environment) {
-        return reads.one(EnvironmentSettings.key(environment), ReadLevel.LINEARIZABLE)
-                .map(stored -> EnvironmentSettings.decode(stored.value()))
-                .orElse(EnvironmentSettings.NONE)
-                .delivery();
     }
 
     /** A new rollout, and the running ones that it waits for. */
@@ -219,7 +230,10 @@ public final class RolloutOperations {
                 load.change(),
                 Objects.requireNonNullElse(request.restarts(), RestartPlan.DEFAULT));
         RolloutRecord record =
-                RolloutRecord.created(number, what, queued ? Phase.QUEUED : Phase.PENDING, metadata.timeMillis());
+                !queued && what.strategy() instanceof Strategy.Progressive && metadata.kind() != ReleaseKind.TUNING
+                        ? RolloutRecord.createdToVote(number, what, metadata.timeMillis())
+                        : RolloutRecord.created(
+                                number, what, queued ? Phase.QUEUED : Phase.PENDING, metadata.timeMillis());
         // The node counts all rollouts as one large amount, so the reserve for small amounts would never run out.
         dependencies.memory.requireRoom(MemoryPool.SMALL_BYTES + RolloutSizes.estimateRecord(record));
         requireStagesFit(record);
@@ -228,16 +242,12 @@ public final class RolloutOperations {
         return record;
     }
 
-    private RolloutRequest applyPolicy(String environment, RolloutRequest request, Optional<PolicyRollout> found) {
+    private RolloutRequest applyPolicy(RolloutRequest request, ReleaseGate.AdmittedPlan plan) {
+        if (request.choice() == RolloutRequest.Choice.GIVEN) return request;
+        Optional<PolicyRollout> found = plan.findPolicy();
         found.ifPresent(PolicyRollout::requireGuards);
         if (found.isPresent()) return request.by(found.get());
-        if (request.choice() == RolloutRequest.Choice.POLICY_OR_GIVEN) {
-            if (readDelivery(environment).protect())
-                RequestWarnings.addNote(
-                        ProtectedWrites.NO_CANARY
-                                + "a rollout follows its own strategy. For a canary, use an ordinary write, such as attune set");
-            return request;
-        }
+        if (request.choice() == RolloutRequest.Choice.POLICY_OR_GIVEN) return request;
         throw new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
                 "strategy: policy, and no rollout policy names a key that is changed (expected: another strategy)");

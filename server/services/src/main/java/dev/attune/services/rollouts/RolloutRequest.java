@@ -1,9 +1,11 @@
 package dev.attune.services.rollouts;
 
 import dev.attune.config.release.TxnAttachments;
+import dev.attune.config.settings.WriteStrategy;
+import dev.attune.health.canary.CanaryJudge;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.plan.Quorum;
 import dev.attune.rollout.plan.RestartPlan;
-import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.policies.PolicyRollout;
@@ -58,17 +60,27 @@ public record RolloutRequest(
         return new RolloutRequest(Choice.GIVEN, chosen, message, webhook, lostAfterMillis, taken, guards, plan);
     }
 
-    /** Returns this request, which must be staged, with another stage before the others. */
-    RolloutRequest startingWith(Stage first) {
+    /** Returns this request with the test of a protected write in place of its strategy. */
+    RolloutRequest asTest(Strategy.Progressive test) {
         return new RolloutRequest(
-                choice,
-                ((Strategy.Progressive) strategy).startingWith(first),
-                message,
-                webhook,
-                lostAfterMillis,
-                taken,
-                guards,
-                restarts);
+                choice, test, message, webhook, lostAfterMillis, taken, CanaryJudge.GUARDS_YAML, restarts);
+    }
+
+    /** Returns this request, which must be staged, with a first stage that lasts as long as a test. */
+    RolloutRequest startingWith(Strategy.Progressive test) {
+        Strategy staged = ((Strategy.Progressive) strategy)
+                .withProtectedStage(test.stages().get(0).minimumMillis());
+        return new RolloutRequest(choice, staged, message, webhook, lostAfterMillis, taken, guards, restarts);
+    }
+
+    /** Returns how the instances must agree. A request that names no strategy is an ordinary write in that. */
+    WriteStrategy toAgreement() {
+        if (strategy instanceof Strategy.Immediate) return WriteStrategy.IMMEDIATE;
+        return choice == Choice.GIVEN
+                        && strategy instanceof Strategy.Atomic atomic
+                        && atomic.quorum().equals(Quorum.ALL)
+                ? WriteStrategy.ATOMIC
+                : WriteStrategy.CHECKED;
     }
 
     /** What to do if another rollout has locked one of the files. */

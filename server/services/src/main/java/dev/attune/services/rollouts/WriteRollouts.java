@@ -167,18 +167,9 @@ public final class WriteRollouts {
         RolloutCounter counter = RolloutCounter.read(view, environment);
         PlannedWrites writes = order.plan().toWrites(counter.next());
         RolloutPlan checked = toPlan(order, writes.listMoves(), true);
-        Deadlines usual = Deadlines.DEFAULT;
-        long stageMillis = steps.times(CanaryRule.STAGE_STEPS);
-        Strategy strategy = new Strategy.Progressive(
-                List.of(Stage.count(1, stageMillis, true)),
-                Strategy.Tolerance.NONE,
-                usual.applyMillis(),
-                steps.times(CanaryRule.DEADLINE_STEPS) - stageMillis + VERDICT_MARGIN_MILLIS,
-                Strategy.Progressive.Undecided.PROCEED,
-                usual.undoMillis());
         RolloutPlan plan = new RolloutPlan(
                 checked.files(),
-                strategy,
+                planTest(steps),
                 checked.author(),
                 checked.message(),
                 "",
@@ -190,9 +181,17 @@ public final class WriteRollouts {
         return writes.with(List.of(counter.unchanged()), records).byRollout(new RolloutId(environment, counter.next()));
     }
 
-    /** Returns the protected stage that precedes those of a rollout policy; see {@link Strategy.Progressive#mayBeProtected}. */
-    public static Stage planFirstStage(Steps steps) {
-        return Stage.count(1, steps.times(CanaryRule.STAGE_STEPS), false);
+    /** Returns the strategy of a protected write. */
+    public static Strategy.Progressive planTest(Steps steps) {
+        Deadlines usual = Deadlines.DEFAULT;
+        long stageMillis = steps.times(CanaryRule.STAGE_STEPS);
+        return new Strategy.Progressive(
+                List.of(Stage.count(1, stageMillis, true)),
+                Strategy.Tolerance.NONE,
+                usual.applyMillis(),
+                steps.times(CanaryRule.DEADLINE_STEPS) - stageMillis + VERDICT_MARGIN_MILLIS,
+                Strategy.Progressive.Undecided.PROCEED,
+                usual.undoMillis());
     }
 
     static Operation markFirstStage(String environment, long number) {

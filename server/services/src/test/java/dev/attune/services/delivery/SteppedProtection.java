@@ -8,7 +8,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import dev.attune.rollout.plan.Stage;
+import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.autopilot.TrafficSurvey;
@@ -93,8 +93,9 @@ public final class SteppedProtection implements InstanceDelivery {
     }
 
     @Override
-    public Optional<Stage> planProtectedStage(StoreView view, ReleaseGate.AdmittedPlan plan, String governed) {
-        return delivery.planProtectedStage(view, plan, governed);
+    public <T> T startInTurn(
+            StoreView view, Order order, boolean queued, Function<Optional<Strategy.Progressive>, T> start) {
+        return failAtOnce(() -> delivery.startInTurn(view, order, queued, start));
     }
 
     /** The CLI would retry {@code OVERLOADED}. */

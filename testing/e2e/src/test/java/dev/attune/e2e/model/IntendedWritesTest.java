@@ -83,22 +83,11 @@ class IntendedWritesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"set prod/shop/app.yaml status 503", "apply prod source"})
-    void firstWriteWithTheStrategyChecked_isNotIntended(String command) throws IOException {
-        commit(503, 10);
-        ok(command + " --strategy checked");
-        assertThat(readLastWrite().origin().intended()).isNull();
-    }
-
-    @ParameterizedTest
     @ValueSource(
             strings = {
-                "set prod/shop/app.yaml status 503 --strategy checked",
-                "release prod --set shop/app.yaml:status=503 --strategy checked",
-                "apply prod source --strategy checked",
-                "apply prod source --strategy checked --undo-rollback status",
+                "set prod/shop/app.yaml status 503 --intended",
+                "release prod --set shop/app.yaml:status=503 --intended",
                 "apply prod source --intended",
-                "promote test/shop prod --strategy checked",
                 "promote test/shop prod --intended"
             })
     void repetitionOfAStoppedWrite_isIntended(String command) throws IOException {
@@ -113,12 +102,28 @@ class IntendedWritesTest {
         assertThat(readLastWrite().origin().intended()).isTrue();
     }
 
-    @Test
-    void otherValueWithTheStrategyChecked_isNoRepetition() {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"set prod/shop/app.yaml status 503", "release prod --set shop/app.yaml:status=503 --no-wait"})
+    void repetitionWithAStrategy_isTestedAgain(String command) {
         ok("set " + SHOP + " status 503");
         stop();
-        ok("set " + SHOP + " status 404 --strategy checked");
+
+        ok(command + " --strategy checked");
+
+        assertThat(listStatuses()).containsOnlyOnce("503");
         assertThat(readLastWrite().origin().intended()).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"apply prod source", "promote test/shop prod"})
+    void strategy_liftsNoStop(String command) throws IOException {
+        ok("put test/shop/app.yaml -f page.yaml");
+        commit(503, 10);
+        ok("apply prod source");
+        stop();
+
+        assertThat(refused(command + " --strategy checked --no-wait")).contains("stopped value of status");
     }
 
     @Test

@@ -91,11 +91,10 @@ final class ProtectedSequence {
         int percent = random.nextInt(100);
         if (percent < 26) write(file, key, value);
         else if (percent < 36) write(ProtectedFile.SOURCE, key, value);
-        else if (percent < 44 && !flagIsOn) write(file, "flag", "true");
-        else if (percent < 44) repair(file, "flag", "false", "");
+        else if (percent < 44) repair(file, "flag", Boolean.toString(!flagIsOn), "");
         else if (percent < 50) repair(file, key, value, "?emergency=true&message=incident");
         else if (percent < 57) repair(file, key, value, "?strategy=immediate");
-        else if (percent < 62) writeChecked(file, key, value);
+        else if (percent < 62) writeIntended(file, key, value);
         else if (percent < 68) rollBack(versions.get(random.nextInt(versions.size())));
         else if (percent < 78) judge(file.app, Judgement.PASSED);
         else if (percent < 88) doubt(file.app);
@@ -138,10 +137,10 @@ final class ProtectedSequence {
         events.accept("staged");
     }
 
-    /** A write that names this strategy gets no stage. It is not urgent, so it waits for a stage of the same key. */
-    private void writeChecked(ProtectedFile file, String key, String value) {
-        script.add("checked " + file + " " + key + "=" + value);
-        Response response = send("PUT", file.toPath() + "/keys/" + key + "?strategy=checked", value);
+    /** An intended write gets no stage. It is not urgent, so it waits for a stage of the same key. */
+    private void writeIntended(ProtectedFile file, String key, String value) {
+        script.add("intended " + file + " " + key + "=" + value);
+        Response response = send("PUT", file.toPath() + "/keys/" + key + "?intended=true", value);
         if (isOnCanary(file, key)) {
             requireWaiting(response);
             return;
@@ -161,7 +160,7 @@ final class ProtectedSequence {
     }
 
     private void repair(ProtectedFile file, String key, String value, String options) {
-        // Without protection, turning a flag off is an ordinary write.
+        // Without protection, a write of a listed key is an ordinary write.
         if (options.isEmpty() && !isProtected) return;
         script.add("repair " + file + " " + key + "=" + value + options);
         send("PUT", file.toPath() + "/keys/" + key + options, value).requireSuccess();
@@ -273,7 +272,8 @@ final class ProtectedSequence {
     private void toggleProtection() {
         isProtected = !isProtected;
         script.add("protect " + isProtected);
-        send("PUT", "/settings", "{\"protect\": " + isProtected + "}").requireSuccess();
+        send("PUT", "/settings", "{\"protect\": " + isProtected + ", \"untestedKeys\": {\"*\": [\"flag\"]}}")
+                .requireSuccess();
     }
 
     private void end(Stage stage, Phase expected) {

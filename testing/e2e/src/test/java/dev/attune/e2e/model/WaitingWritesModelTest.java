@@ -134,21 +134,21 @@ class WaitingWritesModelTest {
     }
 
     @Test
-    void writeWithAStrategy_queuesOnlyForAKeyThatIsOnACanary() {
+    void intendedWrite_queuesOnlyForAKeyThatIsOnACanary() {
         set("ann", SHOP, 1).requireSuccess();
         requireWaiting(set("bob", SHOP, 2));
-        node.send("cy", "PUT", SHOP + "/keys/b?strategy=checked", "3").requireSuccess();
-        requireWaiting(put("cy", SHOP + "/keys/a?strategy=checked", 3));
+        node.send("cy", "PUT", SHOP + "/keys/b?intended=true", "3").requireSuccess();
+        requireWaiting(put("cy", SHOP + "/keys/a?intended=true", 3));
         endStage(Judgement.PASSED);
 
-        requireWaiting(put("cy", SHOP + "/keys/a?strategy=checked", 3));
+        requireWaiting(put("cy", SHOP + "/keys/a?intended=true", 3));
         set("bob", SHOP, 2).requireSuccess();
         endStage(Judgement.PASSED);
-        put("cy", SHOP + "/keys/a?strategy=checked", 3).requireSuccess();
+        put("cy", SHOP + "/keys/a?intended=true", 3).requireSuccess();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "?strategy=checked", "?strategy=immediate", "?emergency=true&message=incident"})
+    @ValueSource(strings = {"?intended=true", "?strategy=immediate", "?emergency=true&message=incident"})
     void writeThatOvertakesTheQueue_isNotOverwrittenByAnEarlierOne(String options) {
         set("ann", SECOND, 1).requireSuccess();
         requireWaiting(set("bob", SHOP, 2));
@@ -166,7 +166,7 @@ class WaitingWritesModelTest {
 
     @Test
     void rollback_leavesTheWaitingWritesAlone() {
-        node.send("ann", "PUT", SHOP + "/keys/a?strategy=checked", "1").requireSuccess();
+        node.send("ann", "PUT", SHOP + "/keys/a?intended=true", "1").requireSuccess();
         set("ann", SECOND, 1).requireSuccess();
         requireWaiting(set("bob", SHOP, 2));
 

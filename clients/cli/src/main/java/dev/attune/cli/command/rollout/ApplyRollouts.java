@@ -100,12 +100,11 @@ public final class ApplyRollouts {
             @Override
             public SourceChange start(SourceChange change) throws InterruptedException {
                 ApiPath path = ApiPath.environment(source.environment()).resolve("changes", change.id());
-                long number = source.client()
+                RolloutInfo started = source.client()
                         .call(ApiRequest.json("POST", path.resolve("rollout"), body), RolloutInfo.class)
-                        .body()
-                        .number();
-                if (options.waits() || plan.changes().size() > 1)
-                    exitCode = follow(context, source.client(), source.environment(), number);
+                        .body();
+                if (options.waits(started) || plan.changes().size() > 1)
+                    exitCode = follow(context, source.client(), source.environment(), started.number());
                 return source.readChange(change.id());
             }
         });

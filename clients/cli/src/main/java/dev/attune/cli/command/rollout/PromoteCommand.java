@@ -8,6 +8,7 @@ import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.promotion.ComparedKey;
 import dev.attune.api.promotion.PromoteRequest;
 import dev.attune.api.promotion.PromoteResponse;
+import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.cli.api.ApiClient;
@@ -121,7 +122,9 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
         for (String id : ApiValues.orEmpty(response.body().withdrawn()))
             context.terminal().say("Withdrew change " + id + ", which is obsolete.");
         Long number = response.body().rollout();
-        if (number != null && rollout.waits())
+        if (number != null
+                && rollout.waits(client.get(RolloutCommands.path(pair.to()).resolve(number), RolloutInfo.class)
+                        .body()))
             return Math.max(
                     new RolloutView(context, RolloutCommands.path(pair.to()).resolve(number), false).follow(client),
                     awaitEarlier(client, pair.to(), response.body()));

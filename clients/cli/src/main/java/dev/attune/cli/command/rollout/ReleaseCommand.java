@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = {
             "Release files in an all-or-nothing or staged rollout.",
-            "With --wait it exits with 0 if the rollout was released, 8 if it was refused and 9 if it was rolled back. Otherwise, 0 means only that it has started."
+            "Without stages, or with --wait, it exits with 0 if the rollout was released, 8 if it was refused and 9 if it was rolled back. Otherwise, 0 means only that it has started."
         })
 public final class ReleaseCommand extends BaseCommand implements CreatesNames {
     @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")

@@ -4,6 +4,8 @@ import static dev.attune.api.ApiValues.emptyToNull;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.ApiValues;
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.cli.api.ApiClient;
@@ -125,12 +127,19 @@ final class RolloutOptions {
     @Mixin
     RestartOptions restarts = new RestartOptions();
 
-    @Option(names = "--wait", description = "Wait until the rollout has ended.")
+    @Option(names = "--wait", description = "Wait until the rollout has ended, even if it has stages.")
     boolean wait;
 
-    /** Returns whether the command waits for the end. A checked rollout takes no longer than an ordinary write. */
-    boolean waits() {
-        return wait || strategy == Strategy.checked;
+    @Option(names = "--no-wait", description = "Return when the rollout has started, even if it has no stages.")
+    boolean noWait;
+
+    /** Returns whether the command waits for the end. A rollout without stages takes no longer than an ordinary write. */
+    boolean waits(RolloutInfo started) {
+        RolloutInfo.Plan plan = started.plan();
+        return wait
+                || (!noWait
+                        && (ApiValues.orEmpty(plan.stages()).isEmpty()
+                                || ProtectedWrites.UNDECIDED.equals(plan.onInconclusive())));
     }
 
     /** Returns whether an option is given that needs a rollout. */
@@ -213,7 +222,7 @@ final class RolloutOptions {
             throws InterruptedException {
         long number = started.body().number();
         if (started.body().plan().restart() != null) RestartOptions.warnOfOnlyInstances(context, started.body());
-        if (waits()) {
+        if (waits(started.body())) {
             if (!context.json()) context.terminal().say("rollout " + number + " of " + environment + " started");
             return new RolloutView(context, RolloutCommands.path(environment).resolve(number), false).follow(client);
         }

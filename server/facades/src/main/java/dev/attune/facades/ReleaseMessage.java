@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record ReleaseMessage(String text, String title, String operator) {
     private static final String VALUE = "((?:[^\\[\\]\\\\]|\\\\.)++)";
     // The release of a change appends its id to the message.
-    private static final String CHANGE_ID = "(?: \\(change \\p{XDigit}++\\))?";
+    private static final String CHANGE_ID = "(?: \\(change [0-9a-f]{12}\\))?";
     private static final Pattern FIELDS = Pattern.compile(
             "(?:(?:^| )\\[title: " + VALUE + "])?(?:(?:^| )\\[by: " + VALUE + "])?" + CHANGE_ID + "\\z");
 

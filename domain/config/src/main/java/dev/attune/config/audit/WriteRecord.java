@@ -8,7 +8,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files that a write changes. It is part of one audit record of the write's transaction. It has no values, so purging a release removes
+ * What is known of a write when it is stored; its {@link WriteResult} has the rest. It is part of one audit record of the write's transaction. It has no values, so purging a release removes
  * those from the history too.
  *
  * @param timeMillis the time of its releases, in epoch milliseconds
@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param rollout the rollout that it starts; 0 for none
  * @param awaited whether instances decide its outcome, which a {@link WriteResult} then records
  * @param files null if they are too many or too large. The targets of the audit records name them too
+ * @param checks the name of the checks that it had to get. Null for a restart, and if an earlier version has stored it
  */
 public record WriteRecord(
         String environment,
@@ -24,14 +25,27 @@ public record WriteRecord(
         String change,
         long rollout,
         boolean awaited,
-        @Nullable List<Edit> files) {
+        @Nullable List<Edit> files,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String checks) {
     public static final int FILES_MAX = 100;
 
     /** The author of the automatic undo. No user or token can have a name with a colon. */
     public static final String UNDO_AUTHOR = "attune:bake-time";
 
+    /** Creates a record without checks. */
+    public WriteRecord(
+            String environment,
+            long timeMillis,
+            String message,
+            String change,
+            long rollout,
+            boolean awaited,
+            @Nullable List<Edit> files) {
+        this(environment, timeMillis, message, change, rollout, awaited, files, null);
+    }
+
     public WriteRecord withoutFiles() {
-        return new WriteRecord(environment, timeMillis, message, change, rollout, awaited, null);
+        return new WriteRecord(environment, timeMillis, message, change, rollout, awaited, null, checks);
     }
 
     /** The kind of an edit. The names are stored. */

@@ -5,7 +5,7 @@ import dev.attune.health.work.Symptom;
 /** What a write is not undone for. The protection stops mistakes, not decisions. */
 public enum WriteExcuse {
     NONE,
-    /** It only turns switches off. A disabled feature responds promptly with 503 or 4xx, which is only reported. */
+    /** It only switches flags off. A disabled feature responds promptly with 503 or 4xx, which is only reported. */
     SWITCH_OFF,
     /** Its author says that the effect is intended. 503, 4xx, redirects, slowness and unreadiness are not even reported. */
     INTENDED,

@@ -3,7 +3,10 @@ package dev.attune.services.changes;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Stores the id of a change at the end of a release's message, because a release has no field for it. Wire-stable. */
+/**
+ * Names a change at the end of a release's message, for people and for nodes of the last release. A writer can type the same words, so only the
+ * record of the write says which change has made a release. Wire-stable.
+ */
 public final class ChangeSuffix {
     private static final Pattern STORED = Pattern.compile(" \\(change ([A-Za-z0-9]{1,32})\\)$");
 
@@ -13,12 +16,13 @@ public final class ChangeSuffix {
         return " (change " + change + ")";
     }
 
-    /** Returns the id of the change that made a release with this message. */
-    public static Optional<String> decode(String message) {
+    /** Returns the only id that the change of a release with this message can have; empty if no change has made it. */
+    public static Optional<String> findCandidate(String message) {
         return STORED.matcher(message).results().findFirst().map(each -> each.group(1));
     }
 
-    public static String strip(String message) {
-        return STORED.matcher(message).replaceFirst("");
+    /** Returns a message without the suffix of its change, whose id is empty for none. */
+    public static String strip(String message, String change) {
+        return change.isEmpty() ? message : message.replace(encode(change), "");
     }
 }

@@ -12,16 +12,26 @@ import org.jspecify.annotations.Nullable;
  *
  * @param statusWithoutVote the status of a write that involves no instance
  * @param committer null if the write is one transaction and involves no instance
+ * @param checks null until the pipeline has added them
  */
 public record PreparedWrite(
         ReleaseGate.AdmittedPlan plan,
         PlannedWrites writes,
         DeliveryStatus statusWithoutVote,
-        @Nullable Committer committer) {
+        @Nullable Committer committer,
+        @Nullable RequiredChecks checks) {
     /** Commits a write for which instances are asked, and waits for its outcome. */
     @FunctionalInterface
     public interface Committer {
         DeliveryStatus commit(PlannedWrites all, Function<String, List<Operation>> onRefusal);
+    }
+
+    public PreparedWrite(
+            ReleaseGate.AdmittedPlan plan,
+            PlannedWrites writes,
+            DeliveryStatus statusWithoutVote,
+            @Nullable Committer committer) {
+        this(plan, writes, statusWithoutVote, committer, null);
     }
 
     public PreparedWrite(ReleaseGate.AdmittedPlan plan, PlannedWrites writes, DeliveryStatus statusWithoutVote) {
@@ -49,6 +59,10 @@ public record PreparedWrite(
         PlannedWrites all = complete(ownConditions, ownOperations);
         if (committer != null) return committer.commit(all, onRefusal);
         return statusWithoutVote.at(view.commit(all.conditions(), all.operations()));
+    }
+
+    PreparedWrite with(RequiredChecks required) {
+        return new PreparedWrite(plan, writes, statusWithoutVote, committer, required);
     }
 
     /** Returns the writes together with the caller's, one of whose audit records gets the record of the write. */

@@ -44,6 +44,7 @@ public enum RequiredChecks {
     private static final Set<String> OFF = Set.of("false", "off", "disabled");
 
     private final String exception;
+    private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
     RequiredChecks(String exception) {
         this.exception = exception;
@@ -90,7 +91,7 @@ public enum RequiredChecks {
 
     /** Returns the name in the API and in stored records. */
     public String word() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return word;
     }
 
     /** Returns whether the writer can wait for minutes. */

@@ -231,7 +231,7 @@ public final class WritePipeline {
             }
             if (endsMore) continue;
             PreparedWrite write = delivery.prepare(view, order);
-            return repair.map(each -> each.mark(write, audit)).orElse(write);
+            return repair.map(each -> each.mark(write, audit)).orElse(write).with(order.checks());
         }
     }
 

@@ -54,6 +54,7 @@ public final class WriteRecords {
                         findChange(operations),
                         rollout == null ? 0 : rollout.number(),
                         write.committer() != null,
+                        write.checks(),
                         listEdits(plan, write.writes(), (file, edit) -> edit)));
     }
 
@@ -67,12 +68,16 @@ public final class WriteRecords {
                         order.change(),
                         0,
                         true,
+                        order.checks(),
                         listEdits(order.plan().unwrap(), writes, WriteRecords::toRefused)));
     }
 
-    /** Records the start of a rollout. */
+    /** Records the start of a rollout. A restart has no checks. */
     public static List<Operation> attachRollout(
-            List<Operation> operations, RolloutRecord rollout, List<PlannedWrites.Move> moves) {
+            List<Operation> operations,
+            RolloutRecord rollout,
+            List<PlannedWrites.Move> moves,
+            @Nullable RequiredChecks checks) {
         RolloutPlan plan = rollout.plan();
         List<Edit> edits = plan.kind() == RolloutKind.RESTART
                 ? plan.files().stream()
@@ -91,7 +96,8 @@ public final class WriteRecords {
                         plan.change(),
                         rollout.number(),
                         true,
-                        edits));
+                        edits,
+                        checks == null ? null : checks.word()));
     }
 
     /** Records releases that their writer commits itself, without asking the instances. */
@@ -107,7 +113,8 @@ public final class WriteRecords {
                                 "",
                                 0,
                                 false,
-                                listEdits(moves))))
+                                listEdits(moves),
+                                RequiredChecks.IMMEDIATE.word())))
                 .orElse(operations);
     }
 
@@ -125,7 +132,12 @@ public final class WriteRecords {
     }
 
     private static WriteRecord describe(
-            ReleaseGate.AdmittedPlan plan, String change, long rollout, boolean awaited, @Nullable List<Edit> edits) {
+            ReleaseGate.AdmittedPlan plan,
+            String change,
+            long rollout,
+            boolean awaited,
+            @Nullable RequiredChecks checks,
+            @Nullable List<Edit> edits) {
         return new WriteRecord(
                 plan.environment(),
                 plan.metadata().timeMillis(),
@@ -133,7 +145,8 @@ public final class WriteRecords {
                 change,
                 rollout,
                 awaited,
-                edits);
+                edits,
+                checks == null ? null : checks.word());
     }
 
     /** Returns the id of the first change request that the operations store; empty for none. */

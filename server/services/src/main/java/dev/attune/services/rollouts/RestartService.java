@@ -59,7 +59,7 @@ public final class RestartService {
             List<Operation> writes = new ArrayList<>(counter.store(record));
             writes.add(audit.record(
                     caller.name(), "rollout.restart", environment + "/rollout " + record.number(), message));
-            view.commit(List.of(counter.unchanged()), WriteRecords.attachRollout(writes, record, List.of()));
+            view.commit(List.of(counter.unchanged()), WriteRecords.attachRollout(writes, record, List.of(), null));
             return record;
         });
     }

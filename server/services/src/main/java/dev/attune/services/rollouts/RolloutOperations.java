@@ -356,7 +356,7 @@ public final class RolloutOperations {
                 record.plan().message()));
         writes.addAll(audit.recordFiles(record.plan().author(), record, "started"));
         return new Operation.Txn(
-                List.copyOf(compares), WriteRecords.attachRollout(writes, record, planned.moves()), List.of());
+                List.copyOf(compares), WriteRecords.attachRollout(writes, record, planned.moves(), null), List.of());
     }
 
     /** Returns a rollout with its targets. Fails with {@code NOT_FOUND}. */

@@ -17,6 +17,7 @@ import dev.attune.services.changes.ChangeSuffix;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.memory.NodeLimits;
+import dev.attune.workflows.history.ReleaseChanges;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -90,11 +91,14 @@ final class ManualEdits {
     }
 
     /** A record has no submission if the source has adopted the file as it was, or if an earlier version wrote it. */
-    private static boolean isFromSource(Release release, ManagedFile.@Nullable Submission last, KeyValue record) {
-        Optional<String> change = ChangeSuffix.decode(release.message());
-        return last == null
-                ? release.revision() <= record.modRevision() || change.isPresent()
-                : release.number() <= last.applied() || change.equals(Optional.of(last.change()));
+    private boolean isFromSource(Release release, ManagedFile.@Nullable Submission last, KeyValue record) {
+        if (last == null)
+            return release.revision() <= record.modRevision()
+                    || !new ReleaseChanges(store)
+                            .find(file.file().environment(), release)
+                            .isEmpty();
+        // The id is random, and a search for the write of each file would slow every run down.
+        return release.number() <= last.applied() || release.message().endsWith(ChangeSuffix.encode(last.change()));
     }
 
     /** Returns the release whose content a rollback has restored, or else the one before the rollback. */

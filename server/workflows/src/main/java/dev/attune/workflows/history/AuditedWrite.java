@@ -17,22 +17,21 @@ import dev.attune.services.changes.ChangeSuffix;
 import dev.attune.services.changes.UndoneWrites;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.IncidentRepair;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A write as the audit records of its transaction describe it.
+ * A write as its transaction has recorded it. The history, the undo and the bake time read writes only in this form.
  *
  * @param who the caller that made it
  * @param change the id of its change request; empty for none
  * @param rollout the rollout that it started; 0 for none
+ * @param checks see {@link WriteRecord#checks}
  * @param refusal why the instances refused it before it was stored; null if they did not
  * @param mayBeOpen whether its outcome may have been decided after its commit
  * @param repaired the applications, each as {@code ENV/APP}, whose incident let it go out at once
@@ -46,12 +45,11 @@ record AuditedWrite(
         long rollout,
         boolean emergency,
         boolean intended,
+        @Nullable String checks,
         @Nullable String refusal,
         boolean mayBeOpen,
         List<Edit> files,
         List<String> repaired) {
-    private static final Pattern STARTED = Pattern.compile("(?:by )?rollout ([0-9]{1,18})(?: started)?");
-    private static final Pattern CHANGE = Pattern.compile("change ([^: ]+): .*", Pattern.DOTALL);
 
     /** Returns the write of a transaction; empty if it changed no file of the environment. */
     static Optional<AuditedWrite> read(StoreView view, String environment, AuditScanner.Commit commit) {
@@ -62,37 +60,27 @@ record AuditedWrite(
         AuditRecord main = records.stream()
                 .filter(each -> each.write() != null)
                 .findFirst()
-                .or(() -> find(records, "rollout.start"))
-                .or(() -> find(records, "change.release"))
-                .or(() -> records.stream()
-                        .filter(each -> !AuditTargets.listEdits(each).isEmpty())
-                        .findFirst())
+                .or(() -> EarlierWrites.reconstruct(environment, records))
                 .orElse(null);
         if (main == null) return Optional.empty();
-        String refusal = find(records, "file.refused").map(AuditRecord::detail).orElse(null);
-        WriteRecord write = main.write() != null
-                ? main.write()
-                : new WriteRecord(
-                        environment,
-                        main.timeMillis(),
-                        refusal == null ? main.detail() : "",
-                        "",
-                        findRollout(records),
-                        true,
-                        null);
-        String change = write.change().isEmpty() ? findChange(environment, records) : write.change();
-        List<Edit> files = write.files() != null ? write.files() : listFiles(view, environment, records, change);
+        WriteRecord write = Objects.requireNonNull(main.write());
+        String change = write.change().isEmpty() && write.checks() == null
+                ? EarlierWrites.findChange(environment, records)
+                : write.change();
+        List<Edit> files =
+                write.files() != null ? write.files() : EarlierWrites.listFiles(view, environment, records, change);
         if (files.isEmpty()) return Optional.empty();
         return Optional.of(new AuditedWrite(
                 commit.revision(),
                 write.timeMillis(),
                 main.who(),
-                write.message().replace(ChangeSuffix.encode(change), ""),
+                ChangeSuffix.strip(write.message(), change),
                 change,
                 write.rollout(),
                 find(records, "file.emergency").isPresent(),
                 find(records, "file.intended").isPresent(),
-                refusal,
+                write.checks(),
+                find(records, "file.refused").map(AuditRecord::detail).orElse(null),
                 write.awaited(),
                 followRollout(view, environment, write.rollout(), files),
                 listRepaired(records)));
@@ -114,7 +102,7 @@ record AuditedWrite(
                 .toList();
     }
 
-    private static Optional<AuditRecord> find(List<AuditRecord> records, String action) {
+    static Optional<AuditRecord> find(List<AuditRecord> records, String action) {
         return records.stream().filter(each -> each.action().equals(action)).findFirst();
     }
 
@@ -122,47 +110,6 @@ record AuditedWrite(
         return records.stream()
                 .filter(each -> each.action().equals(IncidentRepair.AUDIT_ACTION))
                 .flatMap(each -> Stream.of(each.target().split(", ", -1)))
-                .toList();
-    }
-
-    private static long findRollout(List<AuditRecord> records) {
-        return records.stream()
-                .filter(each ->
-                        each.action().equals("file.rollout") || each.action().equals("change.release"))
-                .map(each -> STARTED.matcher(each.detail()))
-                .filter(Matcher::matches)
-                .mapToLong(started -> Long.parseLong(started.group(1)))
-                .findFirst()
-                .orElse(0);
-    }
-
-    private static String findChange(String environment, List<AuditRecord> records) {
-        return find(records, "change.release")
-                .map(each -> each.target().substring(environment.length() + 1))
-                .or(() -> find(records, "file.change")
-                        .map(each -> CHANGE.matcher(each.detail()))
-                        .filter(Matcher::matches)
-                        .map(found -> found.group(1)))
-                .orElse("");
-    }
-
-    private static List<Edit> listFiles(StoreView view, String environment, List<AuditRecord> records, String change) {
-        Map<Coordinate, Edit> edits = new LinkedHashMap<>();
-        for (AuditRecord record : records)
-            AuditTargets.listEdits(record).forEach(each -> edits.putIfAbsent(each.file(), each));
-        if (!edits.isEmpty()) return List.copyOf(edits.values());
-        // A change that is voted on in a rollout audits its files only at the end.
-        return listChangeEdits(view, environment, change);
-    }
-
-    static List<Edit> listChangeEdits(StoreView view, String environment, String change) {
-        return readChange(view, environment, change).stream()
-                .flatMap(stored -> stored.edits().stream()
-                        .map(each -> new Edit(
-                                stored.file(environment, each),
-                                each.delete() ? Action.DELETE : Action.RELEASE,
-                                AuditTargets.UNKNOWN,
-                                AuditTargets.UNKNOWN)))
                 .toList();
     }
 
@@ -174,7 +121,7 @@ record AuditedWrite(
 
     /** Returns the steps that an undo would reverse; empty if a release is not known. */
     Optional<List<FileMove>> findMoves(StoreView view) {
-        if (files.stream().anyMatch(each -> each.before() == AuditTargets.UNKNOWN)) return Optional.empty();
+        if (files.stream().anyMatch(each -> each.before() == EarlierWrites.UNKNOWN)) return Optional.empty();
         return Optional.of(files.stream()
                 .filter(each -> isReversible(view, each))
                 .map(each -> new FileMove(each.file(), each.before(), each.after()))
@@ -207,6 +154,13 @@ record AuditedWrite(
                         .anyMatch(each -> each.createRevision() == revision);
     }
 
+    /** Returns this write with the numbers of all its releases that are retained. */
+    AuditedWrite complete(StoreView view) {
+        return withFiles(files.stream()
+                .map(each -> EarlierWrites.complete(view, each, revision))
+                .toList());
+    }
+
     AuditedWrite withFiles(List<Edit> selected) {
         return new AuditedWrite(
                 revision,
@@ -217,6 +171,7 @@ record AuditedWrite(
                 rollout,
                 emergency,
                 intended,
+                checks,
                 refusal,
                 mayBeOpen,
                 selected,

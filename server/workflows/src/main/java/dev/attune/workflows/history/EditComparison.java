@@ -2,17 +2,14 @@ package dev.attune.workflows.history;
 
 import dev.attune.api.files.DiffResponse;
 import dev.attune.api.overview.HistoryPage;
-import dev.attune.config.audit.WriteRecord.Action;
 import dev.attune.config.audit.WriteRecord.Edit;
 import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.FileKeys;
-import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.config.Release;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.secrets.Secrets;
@@ -42,33 +39,6 @@ final class EditComparison {
     /** Returns whether the page should end, to limit its time and memory. */
     boolean isFull() {
         return comparedBytes >= PAGE_BYTES || listedKeys >= PAGE_KEYS;
-    }
-
-    /** Fills in the releases of an edit that was read from an audit target, if it made a release that is retained. */
-    static Edit complete(StoreView view, Edit edit, long revision) {
-        if (edit.before() != AuditTargets.UNKNOWN) return edit;
-        long low = 1;
-        long high = view.get(FileKeys.pointer(edit.file()))
-                .map(each -> Pointer.decode(each).latest())
-                .orElse(0L);
-        while (low <= high) {
-            long middle = (low + high) >>> 1;
-            Release release = view.firstKey(FileKeys.releases(edit.file(), middle, high + 1))
-                    .flatMap(view::get)
-                    .map(each -> StoredRelease.decode(each).release())
-                    .orElse(null);
-            if (release == null || release.revision() > revision) high = middle - 1;
-            else if (release.revision() < revision) low = release.number() + 1;
-            else
-                return new Edit(
-                        edit.file(),
-                        edit.action() == Action.RELEASE ? Action.of(release.kind()) : edit.action(),
-                        release.parent(),
-                        release.number(),
-                        edit.rule(),
-                        null);
-        }
-        return edit;
     }
 
     /** Returns an edit with its keys; empty if it is not known to change the selected key. */
@@ -117,7 +87,7 @@ final class EditComparison {
             return Optional.of(edit.keys().stream()
                     .map(each -> new KeyDiff.Entry(each, null, null))
                     .toList());
-        if (edit.before() == AuditTargets.UNKNOWN) return Optional.empty();
+        if (edit.before() == EarlierWrites.UNKNOWN) return Optional.empty();
         Optional<StoredRelease> before = read(edit.file(), edit.before());
         Optional<StoredRelease> after = read(edit.file(), edit.after());
         if ((before.isEmpty() && edit.before() != 0) || (after.isEmpty() && edit.after() != 0)) return Optional.empty();

@@ -111,7 +111,7 @@ final class HistoryPageBuilder {
                 && Math.max(write.timeMillis(), result.timeMillis()) < query.sinceMillis()) return;
         AuditedWrite shown = write.withFiles(files.stream()
                 .limit(FILES_MAX)
-                .map(each -> EditComparison.complete(view, each, write.revision()))
+                .map(each -> EarlierWrites.complete(view, each, write.revision()))
                 .toList());
         Edit first = shown.files().get(0);
         if (first.action() == Action.TUNING && result.outcome() == Outcome.RELEASED) {
@@ -217,6 +217,7 @@ final class HistoryPageBuilder {
                 ApiValues.positiveOrNull(row.result.rollout()),
                 write.emergency() ? true : null,
                 write.intended() ? true : null,
+                write.checks(),
                 row.steps > 1 ? row.steps : null,
                 row.steps > 1 ? ApiValues.time(row.sinceMillis) : null);
         return new HistoryPage.Write(

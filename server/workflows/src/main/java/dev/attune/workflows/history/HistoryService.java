@@ -43,7 +43,7 @@ public final class HistoryService {
     }
 
     private HistoryPage readPage(StoreView view, Principal caller, HistoryQuery query) {
-        WriteResultReader results = new WriteResultReader(store, rollouts, view, query.environment());
+        WriteResultReader results = new WriteResultReader(rollouts, view, query.environment());
         HistoryPageBuilder page = new HistoryPageBuilder(view, caller.rights(), query, results, clock.millis());
         AuditScanner log = new AuditScanner(
                         view,

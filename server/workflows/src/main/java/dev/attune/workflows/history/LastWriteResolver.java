@@ -104,7 +104,7 @@ final class LastWriteResolver {
         String ofFile = write.files().stream()
                 .filter(each -> each.file().equals(file))
                 .map(each ->
-                        EditComparison.complete(view, each, write.revision()).before())
+                        EarlierWrites.complete(view, each, write.revision()).before())
                 .filter(before -> before > 0)
                 .findFirst()
                 .map(before -> " To put only this file back to before that write, run 'attune rollback " + file + " "

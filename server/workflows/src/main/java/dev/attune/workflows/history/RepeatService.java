@@ -116,7 +116,7 @@ public final class RepeatService {
         if (selector instanceof WriteSelector.OfRollout rollout)
             return describe(rollouts.get(caller, environment, rollout.number()).record());
         return new Transactions(store).read(ReadLevel.LINEARIZABLE, view -> {
-            var results = new WriteResultReader(store, pipeline.rolloutIndex(), view, environment);
+            var results = new WriteResultReader(pipeline.rolloutIndex(), view, environment);
             AuditedWrite write = new WriteFinder(view, index, results, caller, environment)
                     .readAt(((WriteSelector.AtRevision) selector).revision());
             write.files().forEach(each -> caller.require(each.file(), Verb.READ));
@@ -130,9 +130,7 @@ public final class RepeatService {
                         write.change(),
                         List.of(new FileMove(first.file(), first.before(), first.after())),
                         first.step());
-            List<FileMove> moves = write.withFiles(write.files().stream()
-                            .map(each -> EditComparison.complete(view, each, write.revision()))
-                            .toList())
+            List<FileMove> moves = write.complete(view)
                     .findMoves(view)
                     .filter(each -> write.refusal() == null && !each.isEmpty())
                     .orElseThrow(RepeatService::refuseAsUnknown);
@@ -147,7 +145,7 @@ public final class RepeatService {
         return new Original(
                 "rollout " + rollout.number(),
                 plan.author(),
-                ChangeSuffix.strip(plan.message()),
+                ChangeSuffix.strip(plan.message(), plan.change()),
                 plan.change(),
                 plan.files(),
                 null);

@@ -6,6 +6,7 @@ import dev.attune.config.audit.WriteRecord.Action;
 import dev.attune.config.audit.WriteRecord.Edit;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.config.change.Change;
+import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.config.Coordinate;
@@ -61,12 +62,12 @@ public final class TracedWrite {
 
     /** Returns its edits, with the numbers of their releases if they are retained. */
     public List<Edit> readEdits(StoreView view) {
-        return complete(view).files();
+        return write.complete(view).files();
     }
 
     /** Returns its first edit, with the numbers of its releases if they are retained. */
     public Edit readFirstEdit(StoreView view) {
-        return EditComparison.complete(view, write.files().get(0), write.revision());
+        return EarlierWrites.complete(view, write.files().get(0), write.revision());
     }
 
     /** Returns whether it is a protected write that has reached no more than its canaries. */
@@ -82,9 +83,9 @@ public final class TracedWrite {
         return write.emergency();
     }
 
-    /** Returns whether its author has said that its effect is intended. */
+    /** Returns whether its author has said that its effect is intended, or its team has listed all its keys as needing no test. */
     public boolean isIntended() {
-        return write.intended();
+        return write.intended() || RequiredChecks.LISTED_KEYS.word().equals(write.checks());
     }
 
     /** Returns whether it went out at once because an application was in an incident. */
@@ -92,10 +93,11 @@ public final class TracedWrite {
         return write.repaired().contains(environment + "/" + application);
     }
 
-    /** Returns whether it is known to do nothing but turn switches off. */
+    /** Returns whether it is known to do nothing but switch flags off. */
     public boolean turnsOff(StoreView view) {
+        if (!write.files().stream().allMatch(each -> each.file().file().equals(FlagFileValidator.FILE))) return false;
         EditComparison comparison = new EditComparison(view, "");
-        return complete(view).files().stream().allMatch(edit -> comparison
+        return write.complete(view).files().stream().allMatch(edit -> comparison
                 .compare(edit)
                 .filter(keys -> !keys.isEmpty()
                         && keys.stream().allMatch(each -> each.after() != null && RequiredChecks.isOff(each.after())))
@@ -114,7 +116,7 @@ public final class TracedWrite {
     }
 
     public WriteResult readResult(StoreView view) {
-        return new WriteResultReader(view.store(), rollouts, view, environment).read(write);
+        return new WriteResultReader(rollouts, view, environment).read(write);
     }
 
     /** The first of some keys, and the number of all. */
@@ -125,7 +127,7 @@ public final class TracedWrite {
         EditComparison comparison = new EditComparison(view, "");
         Set<String> names = new LinkedHashSet<>();
         int unlisted = 0;
-        for (Edit edit : complete(view).files()) {
+        for (Edit edit : write.complete(view).files()) {
             if (!selected.test(edit.file()) || edit.action() == Action.RESTART) continue;
             Optional<HistoryPage.File> file = comparison.isFull() ? Optional.empty() : comparison.describe(edit);
             List<DiffResponse.Key> keys = file.map(HistoryPage.File::keys).orElse(List.of());
@@ -138,8 +140,8 @@ public final class TracedWrite {
 
     /** Returns whether it adds, replaces or removes a secret, or whether that is not known. */
     public boolean mayChangeSecret(StoreView view) {
-        return complete(view).files().stream()
-                .anyMatch(each -> each.before() == AuditTargets.UNKNOWN
+        return write.complete(view).files().stream()
+                .anyMatch(each -> each.before() == EarlierWrites.UNKNOWN
                         || !listSecrets(view, each.file(), each.before())
                                 .equals(listSecrets(view, each.file(), each.after())));
     }
@@ -156,14 +158,7 @@ public final class TracedWrite {
 
     /** Returns who has undone it. */
     public Optional<String> findUndoer(StoreView view) {
-        return complete(view)
-                .findUndo(view, new UndoneWrites(view.store(), rollouts, view, environment, write.timeMillis()))
+        return write.complete(view).findUndo(view, new UndoneWrites(view.store(), rollouts, view, environment, write.timeMillis()))
                 .map(HistoryPage.Undo::by);
-    }
-
-    private AuditedWrite complete(StoreView view) {
-        return write.withFiles(write.files().stream()
-                .map(each -> EditComparison.complete(view, each, write.revision()))
-                .toList());
     }
 }

@@ -96,7 +96,7 @@ public final class UndoService {
             WriteFinder finder = new WriteFinder(
                     view,
                     index,
-                    new WriteResultReader(store, pipeline.rolloutIndex(), view, environment),
+                    new WriteResultReader(pipeline.rolloutIndex(), view, environment),
                     caller,
                     environment);
             return write instanceof WriteSelector.LastOfFile last

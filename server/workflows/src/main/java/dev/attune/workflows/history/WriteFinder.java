@@ -123,9 +123,7 @@ final class WriteFinder {
                     List.of(new FileMove(first.file(), first.before(), first.after())),
                     rollout,
                     new UndoTarget.Rule(step, isLast(write, first.file()) && !write.isRollback(view)));
-        List<FileMove> moves = write.withFiles(write.files().stream()
-                        .map(each -> EditComparison.complete(view, each, write.revision()))
-                        .toList())
+        List<FileMove> moves = write.complete(view)
                 .findMoves(view)
                 .or(() -> change.map(each -> UndoTarget.of(environment, each).moves()))
                 .orElseThrow(() -> refuse(

@@ -59,13 +59,13 @@ public final class WriteLabels {
     private static List<WriteRecord.Edit> listEdits(StoreView view, AuditRecord record) {
         WriteRecord write = record.write();
         if (write != null && write.files() != null) return write.files();
-        List<WriteRecord.Edit> named = AuditTargets.listEdits(record);
+        List<WriteRecord.Edit> named = EarlierWrites.listEdits(record);
         if (!named.isEmpty()) return named;
         if (write != null && !write.change().isEmpty())
-            return AuditedWrite.listChangeEdits(view, write.environment(), write.change());
+            return EarlierWrites.listChangeEdits(view, write.environment(), write.change());
         if (!record.action().equals("change.release")) return List.of();
         String[] change = record.target().split("/", 2);
-        return AuditedWrite.listChangeEdits(view, change[0], change[1]);
+        return EarlierWrites.listChangeEdits(view, change[0], change[1]);
     }
 
     /** Returns the applications whose instances got a write. Until its outcome is decided, that can be any application. */

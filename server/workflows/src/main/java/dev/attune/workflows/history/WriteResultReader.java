@@ -1,36 +1,26 @@
 package dev.attune.workflows.history;
 
-import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.config.audit.WriteResult.Outcome;
-import dev.attune.config.release.FileKeys;
-import dev.attune.config.release.Pointer;
-import dev.attune.config.release.StoredRelease;
 import dev.attune.model.kv.KeyValue;
-import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.delivery.OpenWrites;
-import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.outcomes.ReleaseOutcome;
-import dev.attune.services.outcomes.ReleaseOutcomes;
 import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.outcomes.WriteResults;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Reads the outcomes of an environment's writes. Not thread-safe; blocks. */
 final class WriteResultReader {
-    private static final WriteResult RELEASED = WriteResult.of(Outcome.RELEASED, "");
+    static final WriteResult RELEASED = WriteResult.of(Outcome.RELEASED, "");
 
-    private final KeyspaceClient store;
     private final RolloutIndexCache rollouts;
     private final StoreView view;
     private final String environment;
     private final Set<Long> openRevisions;
 
-    WriteResultReader(KeyspaceClient store, RolloutIndexCache rollouts, StoreView view, String environment) {
-        this.store = store;
+    WriteResultReader(RolloutIndexCache rollouts, StoreView view, String environment) {
+
         this.rollouts = rollouts;
         this.view = view;
         this.environment = environment;
@@ -52,7 +42,10 @@ final class WriteResultReader {
         if (!write.mayBeOpen()) return RELEASED;
         if (openRevisions.contains(write.revision())) return WriteResult.of(Outcome.IN_PROGRESS, "");
         return WriteResults.read(view, environment, write.revision(), write.rollout())
-                .orElseGet(() -> inferFromRelease(write));
+                // No result is stored if no instance has voted.
+                .orElseGet(() -> write.checks() != null && write.rollout() == 0
+                        ? RELEASED
+                        : EarlierWrites.inferResult(view, rollouts, write));
     }
 
     /** Returns whether instances of an application are known to have got a write. */
@@ -61,20 +54,5 @@ final class WriteResultReader {
                 && WriteResults.read(view, environment, write.revision(), 0)
                         .filter(result -> result.applications().contains(application))
                         .isPresent();
-    }
-
-    /** No result is stored if no instance voted, or if an earlier version ended the write. */
-    private WriteResult inferFromRelease(AuditedWrite write) {
-        WriteRecord.Edit edit = EditComparison.complete(view, write.files().get(0), write.revision());
-        if (edit.after() <= 0 || edit.rule() != null) return RELEASED;
-        Optional<RolloutRecord> rollout = rollouts.findDelivering(edit.file(), edit.after(), view.level());
-        if (rollout.isPresent()) return WriteResults.of(rollout.get(), WriteResults.NO_REPORTS);
-        KeyValue pointer = view.get(FileKeys.pointer(edit.file())).orElse(null);
-        KeyValue release = view.get(FileKeys.release(edit.file(), edit.after())).orElse(null);
-        if (pointer == null || release == null) return RELEASED;
-        boolean undone = new ReleaseOutcomes(edit.file(), Pointer.decode(pointer))
-                .add(StoredRelease.decode(release)).resolve(store, view.level(), rollouts).values().stream()
-                        .anyMatch(each -> each.state() == ReleaseOutcome.State.ABORTED);
-        return undone ? WriteResult.of(Outcome.ROLLED_BACK, "") : RELEASED;
     }
 }

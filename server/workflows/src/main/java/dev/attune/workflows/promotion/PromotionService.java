@@ -28,7 +28,6 @@ import dev.attune.model.config.Digests;
 import dev.attune.model.config.Release;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.changes.ChangeService;
-import dev.attune.services.changes.ChangeSuffix;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
 import dev.attune.services.files.FileView;
@@ -246,7 +245,7 @@ public final class PromotionService {
                                 .toList();
                 for (Release origin : authors.findOrigins(source.file(), Objects.requireNonNull(source.view()), keys)) {
                     authors.add(source.file(), origin);
-                    String message = ChangeSuffix.strip(origin.message());
+                    String message = authors.readMessage(source.file(), origin);
                     if (!message.isBlank() && origins.size() < ORIGINS_MAX) origins.put(origin.revision(), message);
                 }
             }

@@ -14,6 +14,7 @@ import dev.attune.services.files.FileView;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.memory.NodeLimits;
+import dev.attune.workflows.history.ReleaseChanges;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,6 +37,7 @@ final class ReleaseAuthors {
     private static final int RELEASE_BYTES_MIN = 1 << 10;
 
     private final KeyspaceClient store;
+    private final ReleaseChanges changes;
     private final Set<String> names = new TreeSet<>();
     private final Set<String> readChanges = new HashSet<>();
     private final Map<String, List<String>> authorsByRelease = new HashMap<>();
@@ -43,6 +46,7 @@ final class ReleaseAuthors {
 
     ReleaseAuthors(KeyspaceClient store) {
         this.store = store;
+        this.changes = new ReleaseChanges(store);
     }
 
     /** Returns the current release, and the earlier ones that gave these keys their present values. */
@@ -88,12 +92,17 @@ final class ReleaseAuthors {
 
     /** The release of a change names the person who released it, so the authors of the change count instead. */
     void add(Coordinate file, Release release) {
-        ChangeSuffix.decode(release.message())
-                .filter(readChanges::add)
+        Optional.of(changes.find(file.environment(), release))
+                .filter(id -> !id.isEmpty() && readChanges.add(id))
                 .flatMap(id -> store.one(Change.key(file.environment(), id), ReadLevel.STALE))
                 .ifPresent(stored -> index(file.environment(), Change.decode(stored.value())));
         names.addAll(authorsByRelease.getOrDefault(file + " " + release.number(), List.of(release.author())));
         names.addAll(CommitAuthors.find(release.message()));
+    }
+
+    /** Returns the message of a release as its author wrote it. */
+    String readMessage(Coordinate file, Release release) {
+        return ChangeSuffix.strip(release.message(), changes.find(file.environment(), release));
     }
 
     private void index(String environment, Change change) {

@@ -188,7 +188,11 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
     }
 
     void protect() {
-        var delivery = new DeliveryDefaults(null, 2, true, null);
+        protect(List.of());
+    }
+
+    void protect(List<String> untestedKeys) {
+        var delivery = new DeliveryDefaults(null, 2, true, Map.of("orders", untestedKeys));
         settings.put(ADA, "prod", new EnvironmentSettings(0, null, 0, 0, null, false, delivery, null, null, null));
     }
 
@@ -224,9 +228,10 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
         log.advanceTo(steps().at(clock.millis()));
         for (int i = 0; i < 3; i++) {
             String instance = instancePrefix + i;
+            boolean closed = "false".equals(keys.get("open")) || "off".equals(keys.get("flags.open.defaultVariant"));
             String status = databaseDown || keys.getOrDefault("pool", "").equals("1")
                     ? "500"
-                    : keys.getOrDefault(keys.getOrDefault("open", "").equals("false") ? "closed" : "status", "200");
+                    : keys.getOrDefault(closed ? "closed" : "status", "200");
             double count = stuck.contains(instance) ? 0 : 30;
             log.add(
                     instance,

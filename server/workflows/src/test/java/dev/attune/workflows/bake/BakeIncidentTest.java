@@ -7,8 +7,10 @@ import static dev.attune.workflows.bake.BakeFixture.WHY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,10 +101,11 @@ final class BakeIncidentTest {
 
     @ParameterizedTest
     @CsvSource({"503, false", "403, false", "500, true", "504, true"})
-    void switchThatWasTurnedOff_isReported_andUndoneOnlyForOtherFailures(String status, boolean isUndone) {
+    void flagThatWasSwitchedOff_isReported_andUndoneOnlyForOtherFailures(String status, boolean isUndone) {
         leader.set(ADA, "closed", status);
+        setFlag("on");
         leader.pass(600);
-        long write = leader.set(ADA, "open", "false");
+        long write = setFlag("off");
         leader.pass(400);
 
         assertThat(leader.readResults(write)).singleElement().asString().startsWith("orders worse");
@@ -112,14 +115,26 @@ final class BakeIncidentTest {
                 .allMatch(each -> each.contains("because the write turns a switch off"));
     }
 
-    @Test
-    void writeThatTurnsASwitchOffAmongOtherEdits_isUndone() {
-        long write = leader.files
-                .publish(ADA, ORDERS, Bytes.utf8("status=200\nother=1\nopen=false\nclosed=503\n"), WHY)
+    private long setFlag(String variant) {
+        String flags =
+                """
+                {"flags": {"open": {"state": "ENABLED", "variants": {"on": true, "off": false}, "defaultVariant": "%s"}}}"""
+                        .formatted(variant);
+        return leader.files
+                .publish(ADA, new Coordinate("prod", "orders", "default", "flags.json"), Bytes.utf8(flags), WHY)
                 .revision();
-        leader.pass(90);
+    }
 
-        assertThat(leader.readWrite(write).undone()).isNotNull();
+    @ParameterizedTest
+    @CsvSource({"open, 503, false", "open, 500, true", "other, 503, true"})
+    void keyThatWasSetToFalse_isExcusedOnlyIfItIsListed(String listed, String status, boolean isUndone) {
+        leader.protect(List.of(listed));
+        leader.set(ADA, "closed", status);
+        leader.pass(600);
+        long write = leader.set(ADA, "open", "false");
+        leader.pass(400);
+
+        assertThat(leader.readWrite(write).undone() != null).isEqualTo(isUndone);
     }
 
     @Test

@@ -95,6 +95,10 @@ record NodeTransport(InMemoryNode node, String caller) implements ApiClient.Tran
 
     /** Runs a command of the CLI against a node, and returns all that it prints. */
     static Response runCommand(InMemoryNode node, Path directory, String caller, String command) {
+        return runCommand(node, directory, caller, command.split(" ", -1));
+    }
+
+    static Response runCommand(InMemoryNode node, Path directory, String caller, String[] arguments) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream stream = new PrintStream(output, true, StandardCharsets.UTF_8);
         GlobalOptions options = new GlobalOptions();
@@ -110,7 +114,7 @@ record NodeTransport(InMemoryNode node, String caller) implements ApiClient.Tran
                         directory.toString()),
                 directory,
                 (connection, messages) -> new ApiClient(connection, messages, new NodeTransport(node, caller)));
-        String[] arguments = command.split(" ", -1);
+
         int exit = CommandTree.createFor(arguments, context, options)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler((failure, line, parsed) -> {

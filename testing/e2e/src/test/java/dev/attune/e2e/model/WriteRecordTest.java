@@ -2,6 +2,7 @@ package dev.attune.e2e.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.api.apply.DriftResponse;
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.api.rollouts.StageAssessment;
@@ -12,8 +13,11 @@ import dev.attune.model.Bytes;
 import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord.Judgement;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the fields that record what happened to a write, in its rollout and in the history. */
@@ -222,6 +227,49 @@ class WriteRecordTest {
                 .contains("has no write");
         assertThat(run("rollout abort prod").text()).contains("exactly one of");
         assertThat(listOutcomes()).containsExactly("1 running");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'',canary",
+        "?intended=true,intended",
+        "?strategy=immediate,immediate",
+        "?emergency=true&message=outage,emergency"
+    })
+    void write_recordsItsChecks(String query, String checks) {
+        send("PUT", SHOP + query, "status: 503");
+
+        assertThat(get("/history", HistoryPage.class).writes().get(0).origin().checks())
+                .isEqualTo(checks);
+    }
+
+    @Test
+    void ticketInAMessage_isNoChange() {
+        String message = "Raise pool (change CHG0012345)";
+        node.call("ann", "PUT", URI.create("/api/v1/envs/test" + SHOP), "status: 200".getBytes(StandardCharsets.UTF_8));
+        runWithMessage("set test/shop/app.yaml status 201", message);
+        assertThat(run("promote test/shop prod --intended").succeeded()).isTrue();
+
+        assertThat(get("/history", HistoryPage.class).writes().get(0).message()).contains(message);
+    }
+
+    @Test
+    void ticketInAMessage_doesNotHideAnEditFromTheSource() throws IOException {
+        Files.writeString(
+                Files.createDirectories(directory.resolve("adopted/shop/default"))
+                        .resolve("app.yaml"),
+                "status: 200");
+        assertThat(run("apply prod adopted").succeeded()).isTrue();
+        runWithMessage("set prod/shop/app.yaml status 201 --intended", "Raise pool (change CHG0012345)");
+
+        assertThat(run("apply prod adopted --dry-run").text()).contains(DriftResponse.OVERWRITES + "status");
+    }
+
+    private void runWithMessage(String command, String message) {
+        List<String> arguments = new ArrayList<>(List.of(command.split(" ", -1)));
+        arguments.addAll(List.of("-m", message));
+        NodeTransport.runCommand(node, directory, "ann", arguments.toArray(String[]::new))
+                .requireSuccess();
     }
 
     private Response run(String command) {

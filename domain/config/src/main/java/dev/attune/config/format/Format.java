@@ -56,6 +56,9 @@ public enum Format {
     /** Returns the format that the suffix selects, in any letter case. No suffix means properties, or text in a folder. */
     public static Format of(String file) {
         if (!hasSuffix(file)) return Names.hasFolder(file) ? TEXT : PROPERTIES;
+        // A write asks a dozen times, so the usual suffixes allocate nothing.
+        if (file.endsWith(".properties")) return PROPERTIES;
+        if (file.endsWith(".yaml")) return YAML;
         int dot = file.lastIndexOf('.');
         switch (file.substring(dot + 1).toLowerCase(Locale.ROOT)) {
             case "properties":

@@ -31,7 +31,7 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
     DryRunVote toVote() {
         Optional<String> objection = votes.findObjection();
         if (objection.isPresent())
-            return new DryRunVote(DryRunVote.Outcome.REJECTED, objection.get(), List.of(), List.of());
+            return new DryRunVote(DryRunVote.Outcome.REJECTED, objection.get(), List.of(), List.of(), Set.of());
         List<VoteResponse.Key> keys = listKeys();
         Optional<String> unvoted =
                 votes.describeSilence(FleetRules.listUnvoted(votes, Response.State::hasNotResponded)::contains);
@@ -39,7 +39,7 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
             DryRunVote none = unvoted.or(votes::describeAbstentions)
                     .map(DryRunVote::unchecked)
                     .orElse(DryRunVote.NO_VOTERS);
-            return new DryRunVote(none.outcome(), none.summary(), keys, List.of());
+            return new DryRunVote(none.outcome(), none.summary(), keys, List.of(), Set.of());
         }
         List<String> parts = new ArrayList<>();
         parts.add("accepted by " + votes.countAgreed() + " of " + votes.countAll() + " instances");
@@ -47,7 +47,11 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
         Optional<String> silence = votes.describeSilence(any -> true);
         silence.ifPresent(parts::add);
         return new DryRunVote(
-                DryRunVote.Outcome.ACCEPTED, String.join("; ", parts), keys, listWarnings(silence.isPresent()));
+                DryRunVote.Outcome.ACCEPTED,
+                String.join("; ", parts),
+                keys,
+                listWarnings(silence.isPresent()),
+                votes.listApplications(state -> state != Response.State.AGREED));
     }
 
     private List<VoteResponse.Key> listKeys() {

@@ -29,9 +29,14 @@ import java.util.stream.Stream;
  *
  * @param summary one sentence, which names the instance and its reason after a rejection
  * @param warnings what the forecast does not cover, and other warnings
+ * @param unvoted the applications of which an instance has abstained or not responded
  */
 public record DryRunVote(
-        Outcome outcome, String summary, List<VoteResponse.Key> forecast, List<CodedWarning> warnings) {
+        Outcome outcome,
+        String summary,
+        List<VoteResponse.Key> forecast,
+        List<CodedWarning> warnings,
+        Set<String> unvoted) {
     public static final DryRunVote NO_VOTERS = unchecked("no voting instance reads these files");
 
     /** The verdict. */
@@ -43,7 +48,7 @@ public record DryRunVote(
     }
 
     public static DryRunVote unchecked(String cause) {
-        return new DryRunVote(Outcome.UNCHECKED, "not checked: " + cause, List.of(), List.of());
+        return new DryRunVote(Outcome.UNCHECKED, "not checked: " + cause, List.of(), List.of(), Set.of());
     }
 
     /** Returns this vote with a warning for each tuned value that the writes, planned at this revision, would replace. Blocks. */
@@ -64,10 +69,10 @@ public record DryRunVote(
     }
 
     /** Returns this vote without the warnings for applications that need no instance. One whose instances have abstained keeps its warning. */
-    DryRunVote withoutGapsOf(Set<String> applications) {
+    public DryRunVote withoutGapsOf(Set<String> applications) {
         List<CodedWarning> rest = new ArrayList<>(warnings);
-        for (String each : applications) if (!summary.contains(" " + each + "/")) rest.remove(describeUnchecked(each));
-        return new DryRunVote(outcome, summary, forecast, rest);
+        for (String each : applications) if (!unvoted.contains(each)) rest.remove(describeUnchecked(each));
+        return new DryRunVote(outcome, summary, forecast, rest, unvoted);
     }
 
     /** Returns the warning for an affected application that has not voted. */
@@ -81,7 +86,8 @@ public record DryRunVote(
                 outcome,
                 summary,
                 forecast,
-                Stream.concat(warnings.stream(), further.stream()).toList());
+                Stream.concat(warnings.stream(), further.stream()).toList(),
+                unvoted);
     }
 
     /** Omits the forecasts of applications that import a changed file, and that the caller may not see. */

@@ -27,6 +27,22 @@ class DryRunTallyTest {
         assertThat(added).extracting(CodedWarning::code).containsExactly("not-checked");
     }
 
+    @Test
+    void applicationThatAbstains_keepsItsWarning_evenIfTheSummaryNamesAnother() {
+        FleetTally votes = FleetTally.of(List.of(
+                new Response("shop", "shop/1", Response.State.AGREED, ""),
+                new Response("billing", "billing/1", Response.State.ABSTAINED, "it is starting"),
+                new Response("mail", "mail/1", Response.State.ABSTAINED, "it is starting")));
+        Set<String> unchecked = Set.of("billing", "mail", "platform");
+
+        assertThat(new DryRunTally(votes, List.of(), unchecked)
+                        .toVote()
+                        .withoutGapsOf(unchecked)
+                        .warnings())
+                .contains(DryRunVote.describeUnchecked("billing"), DryRunVote.describeUnchecked("mail"))
+                .doesNotContain(DryRunVote.describeUnchecked("platform"));
+    }
+
     private static String summarize(Response.State second) {
         return vote(second).summary();
     }

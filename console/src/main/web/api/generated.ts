@@ -1376,6 +1376,8 @@ export interface components {
             emergency?: boolean;
             /** @description True if its author has said that the effect is intended; otherwise absent. */
             intended?: boolean;
+            /** @description The checks that it had to get: canary, stages or rule (the vote and a test); unprotected, listed-keys, intended, undo, emergency, flag-off, incident or cannot-wait (only the vote); or immediate (none). Absent for a restart, and for writes of earlier versions. */
+            checks?: string;
             /**
              * Format: int32
              * @description The number of tuning steps, if there are several.
@@ -1562,6 +1564,10 @@ export interface components {
             base64?: string;
             /** @description The requested member as it is written, if it exists. */
             member?: string;
+        };
+        KeyEditsRequest: {
+            /** @description Applied in this order; at most 100. */
+            edits?: components["schemas"]["DraftRequestEdit"][] | null;
         };
         KeyGrantInfo: {
             prefix: string;
@@ -3376,6 +3382,7 @@ export type InstanceStatusKey = components['schemas']['InstanceStatusKey'];
 export type JsonDraftRequest = components['schemas']['JsonDraftRequest'];
 export type JsonDraftRequestEdit = components['schemas']['JsonDraftRequestEdit'];
 export type JsonDraftResponse = components['schemas']['JsonDraftResponse'];
+export type KeyEditsRequest = components['schemas']['KeyEditsRequest'];
 export type KeyGrantInfo = components['schemas']['KeyGrantInfo'];
 export type KeyGrantRequest = components['schemas']['KeyGrantRequest'];
 export type KeyTimeline = components['schemas']['KeyTimeline'];

@@ -158,7 +158,8 @@ public final class TracedWrite {
 
     /** Returns who has undone it. */
     public Optional<String> findUndoer(StoreView view) {
-        return write.complete(view).findUndo(view, new UndoneWrites(view.store(), rollouts, view, environment, write.timeMillis()))
+        return write.complete(view)
+                .findUndo(view, new UndoneWrites(view.store(), rollouts, view, environment, write.timeMillis()))
                 .map(HistoryPage.Undo::by);
     }
 }

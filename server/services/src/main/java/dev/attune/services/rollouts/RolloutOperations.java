@@ -175,7 +175,7 @@ public final class RolloutOperations {
                 all = all.with(number -> WriteRollouts.markFirstStage(plan.environment(), number));
             RolloutRequest tested = test.map(each -> staged ? full.startingWith(each) : full.asTest(each))
                     .orElse(full);
-            return commit(view, plan.environment(), plan, tested, all, plan.metadata(), queued);
+            return commit(view, plan.environment(), plan, tested, all, order.checks(), queued);
         });
     }
 
@@ -207,8 +207,9 @@ public final class RolloutOperations {
             ReleaseGate.AdmittedPlan plan,
             RolloutRequest request,
             RolloutRequest.Load load,
-            ReleaseMetadata metadata,
+            RequiredChecks checks,
             boolean queued) {
+        ReleaseMetadata metadata = plan.metadata();
         // The guards of two staged rollouts could not tell whose canaries are worse.
         if (!queued && request.strategy() instanceof Strategy.Progressive)
             for (FileSnapshot each : plan.files())
@@ -237,7 +238,7 @@ public final class RolloutOperations {
         // The node counts all rollouts as one large amount, so the reserve for small amounts would never run out.
         dependencies.memory.requireRoom(MemoryPool.SMALL_BYTES + RolloutSizes.estimateRecord(record));
         requireStagesFit(record);
-        Operation.Txn txn = txn(record, writes, load, request.guards(), counter);
+        Operation.Txn txn = txn(record, writes, load, request.guards(), counter, checks);
         view.commit(txn.compares(), txn.then());
         return record;
     }
@@ -266,7 +267,7 @@ public final class RolloutOperations {
             Set<Long> running = plan.findRunningRollouts();
             if (!running.isEmpty())
                 throw new AttuneException(ErrorCode.CONFLICT, "Rollout " + running + " moves the file already.");
-            return commit(view, environment, plan, request, load, metadata, false);
+            return commit(view, environment, plan, request, load, RequiredChecks.CANNOT_WAIT, false);
         });
     }
 
@@ -337,7 +338,8 @@ public final class RolloutOperations {
             PlannedWrites planned,
             RolloutRequest.Load load,
             String guards,
-            RolloutCounter counter) {
+            RolloutCounter counter,
+            RequiredChecks checks) {
         String environment = record.environment();
         Set<Compare> compares = new LinkedHashSet<>(planned.conditions());
         TxnAttachments attachments = load.attachments().apply(record.number());
@@ -356,7 +358,7 @@ public final class RolloutOperations {
                 record.plan().message()));
         writes.addAll(audit.recordFiles(record.plan().author(), record, "started"));
         return new Operation.Txn(
-                List.copyOf(compares), WriteRecords.attachRollout(writes, record, planned.moves(), null), List.of());
+                List.copyOf(compares), WriteRecords.attachRollout(writes, record, planned.moves(), checks), List.of());
     }
 
     /** Returns a rollout with its targets. Fails with {@code NOT_FOUND}. */

@@ -171,8 +171,13 @@ final class CheckedDeliveryTest extends VotingFixture {
         HttpResponse<String> response = putAsync("app.properties", "size=9").join();
         assertThat(response.statusCode()).isEqualTo(202);
         assertThat(response.headers().firstValue("Attune-Rollout")).contains(environment + "/1");
+        String write = response.headers().firstValue("Attune-Write").orElseThrow();
+        assertThat(ok("rollout show " + environment + " 1")).contains("  write " + write + "\n");
         unblocked.countDown();
-        assertThat(exits(9, "rollout watch " + environment + " 1")).contains("no connection left");
+        assertThat(exits(9, "rollout watch " + environment + " --write " + write))
+                .contains("no connection left");
+        assertThat(ok("history " + environment + " -o json --write " + write))
+                .containsPattern("\"cause\" ?: \"failure\"");
         assertThat(ok("get " + file)).isEqualTo("size=1\n");
     }
 

@@ -244,6 +244,17 @@ class WriteRecordTest {
     }
 
     @Test
+    void stagedRollout_recordsItsChecks_andItsFirstStageAsTheTest() {
+        run("release prod --set shop/app.yaml:status=503 --strategy staged --stage 1:600 --stage 2:600")
+                .requireSuccess();
+        run("rollout advance prod 1").requireSuccess();
+
+        assertThat(get("/history", HistoryPage.class).writes().get(0).origin().checks())
+                .isEqualTo("stages");
+        assertThat(listOutcomes()).containsExactly("1 not-judged");
+    }
+
+    @Test
     void ticketInAMessage_isNoChange() {
         String message = "Raise pool (change CHG0012345)";
         node.call("ann", "PUT", URI.create("/api/v1/envs/test" + SHOP), "status: 200".getBytes(StandardCharsets.UTF_8));

@@ -128,7 +128,7 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
             return Math.max(
                     new RolloutView(context, RolloutCommands.path(pair.to()).resolve(number), false).follow(client),
                     awaitEarlier(client, pair.to(), response.body()));
-        context.answer(response, result -> describeOutcome(pair.to(), result));
+        context.answer(response, result -> describeOutcome(client, pair.to(), result));
         boolean released = response.body().outcome().equals("released");
         new KeyStatusReport(client)
                 .describeChange(
@@ -200,7 +200,7 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
         ObjectNode report = plan.json().deepCopy();
         report.set("vote", CliJson.tree(vote));
         report.set("codedWarnings", CliJson.tree(context.warnings().list()));
-        context.answer(report, () -> describeOutcome(environment, plan.body()));
+        context.answer(report, () -> describeOutcome(client, environment, plan.body()));
         context.terminal().say(forecast);
         warnings.check(context, vote);
         return 0;
@@ -233,7 +233,7 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
                 PromoteResponse.class);
     }
 
-    private static String describeOutcome(String environment, PromoteResponse result) {
+    private static String describeOutcome(ApiClient client, String environment, PromoteResponse result) {
         return switch (result.outcome()) {
             case "unchanged" -> "nothing to promote";
             case "planned" -> "dry run: nothing was changed";
@@ -245,7 +245,8 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
                         + result.change();
             case "rollout-started" ->
                 "rollout " + result.rollout() + (result.change() == null ? " continues" : " started")
-                        + "; to follow it: attune rollout watch " + environment + " " + result.rollout();
+                        + "; to follow it: attune rollout watch "
+                        + client.nameRollout(environment, Objects.requireNonNull(result.rollout()));
             default -> result.outcome() + " as change " + result.change() + " of " + environment;
         };
     }

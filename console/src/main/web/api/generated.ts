@@ -885,7 +885,7 @@ export interface components {
             keepDays?: number;
             tuning?: components["schemas"]["EnvironmentSettingsRequestTuning"];
             restart?: boolean;
-            /** @description checked or immediate; absent for the default of the compatibility level. */
+            /** @description checked or immediate; absent for the default, checked. */
             strategy?: string;
             /** Format: int32 */
             voteSeconds?: number;
@@ -930,7 +930,7 @@ export interface components {
             tuning?: components["schemas"]["EnvironmentSettingsResponseTuning"];
             /** @description True if rollouts restart instances by default; otherwise absent. */
             restart?: boolean;
-            /** @description Absent for the default of the compatibility level. */
+            /** @description Absent for the default, checked. */
             strategy?: string;
             /**
              * Format: int32
@@ -1085,8 +1085,7 @@ export interface components {
         };
         FileResponse: {
             current: boolean;
-            /** @description Absent in the response of an older node. */
-            format?: string;
+            format: string;
             /** @description Absent with brief=true. */
             text?: string;
             /** @description The content of a binary file, whose text is empty. */

@@ -6,8 +6,8 @@
  *   <li>A component without {@code @Nullable} is always present in the JSON.
  *   <li>A null component is omitted if its record has {@code @JsonInclude(NON_NULL)}. Otherwise it is written as {@code null}.
  *   <li>The components of a request are nullable, so that the server can apply defaults and name a missing field in its error.
- *   <li>Clients send settings back as they read them, also to older nodes. So a response omits a new field at its default, and a
- *       request without that field keeps the stored value.
+ *   <li>Clients send settings back as they read them, without the fields that they do not know. So a request without a field keeps the
+ *       stored value.
  *   <li>{@code @JsonUnwrapped} puts the fields of a component into the enclosing object.
  *   <li>{@code @JsonPropertyDescription} is copied into the OpenAPI document.
  *   <li>Times are RFC 3339 strings. States and kinds are strings, so that a client can read the values of a newer server.

@@ -13,7 +13,7 @@ public record FileResponse(
         @JsonUnwrapped FileLocation location,
         @JsonUnwrapped ReleaseInfo info,
         boolean current,
-        @JsonPropertyDescription("Absent in the response of an older node.") @Nullable String format,
+        String format,
         @JsonPropertyDescription("Absent with brief=true.") @Nullable String text,
         @JsonPropertyDescription("The content of a binary file, whose text is empty.") @Nullable String base64,
         @JsonPropertyDescription("Absent if the format has no keys.") @Nullable Map<String, String> keys,

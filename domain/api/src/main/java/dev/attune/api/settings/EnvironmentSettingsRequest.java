@@ -15,7 +15,7 @@ public record EnvironmentSettingsRequest(
         @Nullable Integer keepDays,
         @Nullable Tuning tuning,
         @Nullable Boolean restart,
-        @JsonPropertyDescription("checked or immediate; absent for the default of the compatibility level.") @Nullable String strategy,
+        @JsonPropertyDescription("checked or immediate; absent for the default, checked.") @Nullable String strategy,
         @Nullable Integer voteSeconds,
         @JsonPropertyDescription(
                         "The tuning policies, as application/name, that may turn their flag off past approvals and freezes.")

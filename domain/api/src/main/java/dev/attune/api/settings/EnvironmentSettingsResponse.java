@@ -15,7 +15,7 @@ public record EnvironmentSettingsResponse(
         int keepDays,
         @JsonPropertyDescription("Absent while all budgets have their defaults.") @Nullable Tuning tuning,
         @JsonPropertyDescription("True if rollouts restart instances by default; otherwise absent.") @Nullable Boolean restart,
-        @JsonPropertyDescription("Absent for the default of the compatibility level.") @Nullable String strategy,
+        @JsonPropertyDescription("Absent for the default, checked.") @Nullable String strategy,
         @JsonPropertyDescription("Absent for the default, 2.") @Nullable Integer voteSeconds,
         @JsonPropertyDescription(
                         "The tuning policies, as application/name, that may turn their flag off past approvals and freezes.")

@@ -90,7 +90,7 @@ public record InstanceRecord(
         files = List.copyOf(files);
         states = sort(states);
         readKeys = List.copyOf(readKeys);
-        // A member of an earlier version does not write it.
+        // A record that an earlier version stored lacks these.
         offered = Optional.ofNullable(offered).map(InstanceRecord::sort).orElse(Map.of());
         peer = Optional.ofNullable(peer).orElse("");
     }

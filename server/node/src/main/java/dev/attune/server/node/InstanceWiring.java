@@ -173,7 +173,7 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
                 .collect(Collectors.toSet());
     }
 
-    /** A node without the service has no clients yet, or has an earlier version, of which only the announcements are known. */
+    /** A node without the service is starting, and has no clients yet. */
     @Override
     public CompletableFuture<Bytes> callCensus(String member, Bytes request) {
         return call(member, CENSUS_SERVICE, request)

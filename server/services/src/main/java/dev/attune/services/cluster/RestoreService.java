@@ -36,8 +36,6 @@ public final class RestoreService {
         KeyspaceClient.Done done =
                 reads.run(new Operation.Txn(List.of(Compare.exists(PREDECESSORS)), writes, List.of()));
         if (!done.succeeded())
-            throw new AttuneException(
-                    ErrorCode.FAILED_PRECONDITION,
-                    "This cluster was not restored from a backup, or an older version restored it.");
+            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "This cluster was not restored from a backup.");
     }
 }

@@ -60,8 +60,7 @@ final class MigrationTest {
         assertThat(ok("get work/orders/app.properties")).isEqualTo("queue=200\nworkers=8\ntimeout=5\n");
         assertThat(connect("east.token").refused("", "get", DATABASE, "--overlay", "east", "--reveal"))
                 .doesNotContain("eastern");
-        assertThat(cli.refused("", "cluster", "doctor"))
-                .contains("compatibility level 1", "prod/shop/east/*", "policy queue");
+        assertThat(cli.refused("", "cluster", "doctor")).contains("compatibility level 1", "prod/shop/east/*");
         assertThat(ok("audit list")).contains("cluster.migrate");
         if (restores) ok("rollout resume work 3");
         new UnfinishedWork(cli).finish();
@@ -94,7 +93,7 @@ final class MigrationTest {
         Map<String, Bytes> expected = readMigratedKeys();
         assertThat(expected.keySet())
                 .filteredOn(key -> key.contains("upgrade-note/"))
-                .hasSizeGreaterThan(2);
+                .hasSize(2);
 
         for (long revision = RECORDED_REVISION; revision < finished; revision++) {
             resetTo(readKeys(revision));

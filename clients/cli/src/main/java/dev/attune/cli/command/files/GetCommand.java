@@ -82,7 +82,7 @@ public final class GetCommand extends BaseCommand {
         Coordinate file = argument.file();
         FileResponse found = api.describe(file, release);
         long number = found.info().release();
-        Format format = found.format() == null ? Format.of(file.file()) : Format.parse(found.format());
+        Format format = Format.parse(found.format());
         Document document = Document.stored(
                 file.file(), format, Bytes.wrap(api.content(file, number).bytes()));
         String value = findValue(document, name);

@@ -18,6 +18,8 @@ readReplicas: 0
 existingCluster: false
 # Whether the pods of a new cluster wait for a backup to be uploaded.
 restore: false
+# Whether to restore a backup although the encryption keys of the Secret below do not decrypt its secrets.
+restoreWithoutKeys: false
 
 # A Secret with the first administrator token in `token`, and the encryption keys in `secret-keys`. Default: generated once.
 existingSecret: ""

@@ -40,6 +40,8 @@ export const findingTitles = {
   "rule-matches-nothing": "Rule matches nothing",
   "policy-unsupported": "Policy needs a change",
   "schedule-held": "Schedule on hold",
+  "apollo-key-unlimited": "Apollo key for all environments",
+  "plaintext-credentials": "Credentials in plaintext",
   "secret-denied": "Secret denied",
   "secret-key-file-invalid": "Invalid key file",
   "secret-key-missing": "Encryption key missing",

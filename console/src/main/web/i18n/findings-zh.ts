@@ -40,6 +40,8 @@ export const findingTitles = {
   "rule-matches-nothing": "规则未匹配任何对象",
   "policy-unsupported": "调优策略需要修改",
   "schedule-held": "定时发布已挂起",
+  "apollo-key-unlimited": "Apollo 密钥不限环境",
+  "plaintext-credentials": "明文凭据",
   "secret-denied": "无权读取密文",
   "secret-key-file-invalid": "密钥文件无效",
   "secret-key-missing": "缺少加密密钥",

@@ -4,5 +4,10 @@ trap 'exit 1' TERM
 echo "Waiting for a backup in /tmp/restore.snapshot"
 until [ -e /tmp/restore.snapshot ]; do sleep 1; done
 mv /tmp/restore.snapshot /tmp/restoring.snapshot
-attune cluster snapshot restore /tmp/restoring.snapshot --data-dir /data --id "$POD" --peers "$FOUNDERS" --consensus "$CONSENSUS"
+set -- --restore-without-keys="$WITHOUT_KEYS"
+if [ -e /secrets/token/secret-keys ]; then
+  install -m 600 /secrets/token/secret-keys /tmp/
+  set -- "$@" --restore-keys /tmp/secret-keys
+fi
+attune cluster snapshot restore /tmp/restoring.snapshot --data-dir /data --id "$POD" --peers "$FOUNDERS" --consensus "$CONSENSUS" "$@"
 rm /tmp/restoring.snapshot

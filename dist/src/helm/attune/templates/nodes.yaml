@@ -121,8 +121,10 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             {{- include "attune.founderVariables" (list $ $founders) | nindent 12 }}
             - {name: CONSENSUS, value: {{ dig "consensus" "raft" ($.Values.options | default dict) | quote }}}
+            - {name: WITHOUT_KEYS, value: {{ $.Values.restoreWithoutKeys | default false | quote }}}
           volumeMounts:
             - {name: data, mountPath: /data}
+            - {name: token, mountPath: /secrets/token}
             {{- if $backups }}
             - {name: backups, mountPath: /backups, readOnly: true}
             {{- end }}

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.spi.ToolProvider;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -61,6 +62,12 @@ public final class RestoreTool implements ToolProvider {
         @Option(names = "--restore-hold")
         private boolean hold;
 
+        @Option(names = "--restore-keys")
+        private @Nullable Path keyFile;
+
+        @Option(names = "--restore-without-keys")
+        private boolean withoutKeys;
+
         Arguments(PrintWriter out, PrintWriter err) {
             this.out = out;
             this.err = err;
@@ -72,7 +79,7 @@ public final class RestoreTool implements ToolProvider {
                 NodeOptions options = NodeOptions.single(new MemberId(id), dataDirectory, 0, 0)
                         .withPeers(ServerSettings.members(peers))
                         .withEngine(Engine.named(consensus));
-                printResult(Restore.into(options, file, hold));
+                printResult(Restore.into(options, file, new Restore.Choices(hold, keyFile, withoutKeys)));
                 return 0;
             } catch (AttuneException | IllegalArgumentException | IOException e) {
                 err.println("attune: " + e.getMessage());

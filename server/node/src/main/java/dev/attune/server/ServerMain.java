@@ -122,7 +122,7 @@ public final class ServerMain implements Callable<Integer> {
             NodeOptions options = settings.nodeOptions();
             preparation.await();
             if (settings.restore().isPresent())
-                printRestored(Restore.into(options, settings.restore().get(), settings.restoreHold()), out);
+                printRestored(Restore.into(options, settings.restore().get(), settings.restoreChoices()), out);
             if (options.isWitness()) {
                 WitnessNode witness = WitnessNode.start(options, process::fatal);
                 process.follow(witness::close, witness::renewCertificates);

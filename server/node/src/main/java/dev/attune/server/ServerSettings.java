@@ -11,6 +11,7 @@ import dev.attune.model.tls.TrustedCertificates;
 import dev.attune.server.datadir.DataDirectory;
 import dev.attune.server.datadir.PrivateFile;
 import dev.attune.server.node.FacadeOptions;
+import dev.attune.server.node.Restore;
 import dev.attune.server.options.ConsensusOptions;
 import dev.attune.server.options.Engine;
 import dev.attune.server.options.NodeOptions;
@@ -209,6 +210,15 @@ final class ServerSettings {
     private boolean restoreHold;
 
     @Option(
+            names = "--restore-keys",
+            paramLabel = "FILE",
+            description = "With --restore: the file secret-keys of the backup's cluster.")
+    private @Nullable Path restoreKeys;
+
+    @Option(names = "--restore-without-keys", description = "With --restore: accept secrets that cannot be decrypted.")
+    private boolean restoreWithoutKeys;
+
+    @Option(
             names = "--consensus",
             paramLabel = "ENGINE",
             defaultValue = "raft",
@@ -312,8 +322,8 @@ final class ServerSettings {
         return dataDirectory;
     }
 
-    boolean restoreHold() {
-        return restoreHold;
+    Restore.Choices restoreChoices() {
+        return new Restore.Choices(restoreHold, restoreKeys, restoreWithoutKeys);
     }
 
     Optional<Path> restore() {
@@ -358,6 +368,8 @@ final class ServerSettings {
         if (restore != null && join != null)
             throw refused("--restore starts a new cluster and --join joins a running one; use one of them");
         if (restoreHold && restore == null) throw refused("--restore-hold needs --restore");
+        if ((restoreKeys != null || restoreWithoutKeys) && restore == null)
+            throw refused("--restore-keys and --restore-without-keys need --restore");
         if (replace != null && join == null) throw refused("--replace needs --join");
         if (voter && join == null) throw refused("--voter needs --join");
         refuseOpenListeners(tls.isPresent(), peerTls.isPresent());

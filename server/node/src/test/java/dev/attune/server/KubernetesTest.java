@@ -71,6 +71,13 @@ final class KubernetesTest {
     }
 
     @Test
+    void restore_getsTheEncryptionKeys() throws Exception {
+        assertThat(render("restore=true").replaceFirst("(?s).*initContainers:(.*?) containers:.*", "$1"))
+                .contains("--restore-keys", "mountPath: /secrets/token", "{name: WITHOUT_KEYS, value: \"false\"}");
+        assertThat(render("restore=true,restoreWithoutKeys=true")).contains("{name: WITHOUT_KEYS, value: \"true\"}");
+    }
+
+    @Test
     void restore_usesTheEngineOfTheNodes() throws Exception {
         assertThat(render("restore=true")).contains("--consensus \"$CONSENSUS\"", "{name: CONSENSUS, value: \"raft\"}");
         assertThat(render("restore=true,options.consensus=paxos")).contains("{name: CONSENSUS, value: \"paxos\"}");

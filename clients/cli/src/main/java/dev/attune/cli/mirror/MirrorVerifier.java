@@ -1,12 +1,16 @@
 package dev.attune.cli.mirror;
 
+import dev.attune.api.apply.DesiredSettings;
 import dev.attune.api.apply.FileProblem;
 import dev.attune.api.instances.EffectiveResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.apply.PlannedFile;
+import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.migration.SkippedFile;
+import dev.attune.config.edit.NamedValue;
+import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.ParseLimits;
@@ -120,8 +124,28 @@ public final class MirrorVerifier {
         if (keys != null) return compareKeys(keys, layers);
         if (content == null) return Optional.of("only in Attune");
         return Digests.sha256(Bytes.utf8(content)).equals(layers.get(0).entry.sha256())
+                        || isEqualDecrypted(Bytes.utf8(content), layers.get(0).file)
                 ? Optional.empty()
                 : Optional.of("the content differs");
+    }
+
+    /** Encryption can change how a value is quoted, so the keys of a file with secrets are compared. */
+    private boolean isEqualDecrypted(Bytes expected, Coordinate file) {
+        if (!SecretSyntax.mayHaveEncrypted(Bytes.wrap(stored.files().getOrDefault(file, new byte[0])))) return false;
+        Bytes actual = Bytes.wrap(new FileApi(client).reveal(file, null).bytes());
+        Format format = Optional.ofNullable(stored.settings())
+                .map(all -> all.get(file.application() + "/" + file.file()))
+                .map(DesiredSettings::format)
+                .filter(word -> !word.isEmpty())
+                .map(Format::parse)
+                .orElse(Format.of(file.file()));
+        List<NamedValue> values = listValues(file, format, actual);
+        return actual.equals(expected)
+                || (format.hasKeys() && !values.isEmpty() && values.equals(listValues(file, format, expected)));
+    }
+
+    private static List<NamedValue> listValues(Coordinate file, Format format, Bytes content) {
+        return NamedValue.list(Document.storedOrBinary(file.file(), format, content, ParseLimits.DEFAULT));
     }
 
     private Optional<String> compareKeys(Map<String, String> expected, List<Delivered> layers) {
@@ -155,15 +179,20 @@ public final class MirrorVerifier {
                         + (different.size() > KEYS_SHOWN ? " and " + (different.size() - KEYS_SHOWN) + " more" : ""));
     }
 
+    /** Secrets are revealed only if there are any, because that is audited. */
+    private EffectiveResponse readEffective(ApiPath path) {
+        EffectiveResponse masked = client.get(path, EffectiveResponse.class).body();
+        return masked.files().stream().flatMap(each -> each.keys().stream()).allMatch(key -> key.value() != null)
+                ? masked
+                : client.get(path.query("secrets", "reveal"), EffectiveResponse.class)
+                        .body();
+    }
+
     private Stream<Delivered> find(String application, Coordinate request) {
         ApiPath path = ApiPath.application(environment, application)
                 .resolve("effective")
                 .query("cluster", request.cluster());
-        return effective
-                .computeIfAbsent(path.toString(), key -> client.get(path, EffectiveResponse.class)
-                        .body())
-                .files()
-                .stream()
+        return effective.computeIfAbsent(path.toString(), key -> readEffective(path)).files().stream()
                 .filter(each -> each.file().equals(request.file()))
                 .map(each ->
                         new Delivered(new Coordinate(environment, application, each.cluster(), each.file()), each));

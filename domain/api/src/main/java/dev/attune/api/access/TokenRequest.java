@@ -14,4 +14,9 @@ public record TokenRequest(
         @Nullable List<GrantRequest> grants,
         @Nullable List<KeyGrantRequest> keys,
         @Nullable List<String> groups,
-        @JsonPropertyDescription("The application whose Apollo clients sign with this token.") @Nullable String apolloKey) {}
+        @JsonPropertyDescription(
+                        "ENV/APP, or APP in prod. The response then has a key with which its Apollo clients sign, in place of the token.")
+                @Nullable String apolloKey) {
+    /** The environment of an access key that names none, which Apollo's compatibility API also serves by default. */
+    public static final String APOLLO_ENVIRONMENT = "prod";
+}

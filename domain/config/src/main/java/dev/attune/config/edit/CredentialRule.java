@@ -16,6 +16,10 @@ public final class CredentialRule {
     private static final int RANDOM_LENGTH_MIN = 12;
     private static final int WORDS_COMPARED = 3;
 
+    /** Every name below has one of these, so most keys need no pattern. */
+    private static final List<String> STEMS = List.of(
+            "key", "pass", "pw", "psw", "secret", "token", "cred", "salt", "pepper", "auth", "code", "sign", "sen");
+
     private static final Pattern PASSWORD_NAME = Pattern.compile(
             "(?:pass(?:word|wd|phrase)s?|pwd|secrets?|(?:secret|private)(?:access)?key|senha|contrasena)$");
     private static final Set<String> PASSWORD_WORDS = Set.of("pass", "pw", "psw", "pswd");
@@ -93,6 +97,7 @@ public final class CredentialRule {
     }
 
     private static boolean hasName(String key, String value) {
+        if (!hasStem(key.toLowerCase(Locale.ROOT))) return false;
         List<String> words = splitWords(key);
         int count = words.size();
         if (count == 0) return false;
@@ -105,6 +110,11 @@ public final class CredentialRule {
                 || isOtherValue(value)) return false;
         if (isPassword(name, last)) return true;
         return TOKEN_NAME.matcher(name).find() ? !SETTING.matcher(value).matches() : isRandom(value);
+    }
+
+    private static boolean hasStem(String key) {
+        for (String each : STEMS) if (key.contains(each)) return true;
+        return false;
     }
 
     private static boolean isPassword(String name, String lastWord) {

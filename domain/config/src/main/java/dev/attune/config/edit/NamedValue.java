@@ -3,11 +3,12 @@ package dev.attune.config.edit;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
-import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,18 +30,17 @@ public record NamedValue(String key, String value) {
         return values;
     }
 
-    /** Returns the content with a mark before each of these values. */
-    public static Bytes mark(Document content, Set<NamedValue> selected) {
-        if (content.keys() != null)
-            return KeyEdits.mapped(
-                    content,
-                    (key, value) -> selected.contains(new NamedValue(key, value)) ? SecretSyntax.MARK + value : value);
+    /** Returns the content with the result of a function in place of each of these values. */
+    static Bytes replace(Document content, Set<NamedValue> selected, Function<NamedValue, String> change) {
+        BinaryOperator<String> replace = (key, value) -> {
+            NamedValue each = new NamedValue(key, value);
+            return selected.contains(each) ? change.apply(each) : value;
+        };
+        if (content.keys() != null) return KeyEdits.mapped(content, replace);
         return Documents.read(content.bytes())
                 .encoded(LINE.matcher(content.text())
-                        .replaceAll(line -> Matcher.quoteReplacement(
-                                selected.contains(new NamedValue(line.group(2), line.group(3)))
-                                        ? line.group(1) + SecretSyntax.MARK + line.group(3)
-                                        : line.group())));
+                        .replaceAll(line ->
+                                Matcher.quoteReplacement(line.group(1) + replace.apply(line.group(2), line.group(3)))));
     }
 
     public boolean isSecret() {

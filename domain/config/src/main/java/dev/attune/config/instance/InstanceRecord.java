@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param follower whether it only receives updates, and reports no status
  * @param listens whether it is a follower that is waiting for updates, so that it gets each release at once
  * @param peer the address that its connection comes from; empty if that is unknown
+ * @param token null if the token may read every secret of the environment, or a member of an earlier version wrote the record
  */
 public record InstanceRecord(
         Spec spec,
@@ -43,8 +44,15 @@ public record InstanceRecord(
         Map<String, Long> offered,
         boolean follower,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean listens,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) String peer) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String peer,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Token token) {
     private static final String FOLDER = "instance/";
+
+    /** The token of an instance, with the files of its environment whose secrets it may read. */
+    public record Token(String name, List<FilePattern> secretFiles) {}
+
+    /** The patterns of a grant. */
+    public record FilePattern(String application, String file) {}
 
     /** An {@link InstanceSpec} as it is stored. */
     public record Spec(
@@ -106,7 +114,7 @@ public record InstanceRecord(
             boolean votes,
             Map<String, Long> offered,
             boolean follower) {
-        this(spec, node, connectedMillis, files, states, readKeys, votes, offered, follower, false, "");
+        this(spec, node, connectedMillis, files, states, readKeys, votes, offered, follower, false, "", null);
     }
 
     /** Does not copy a sorted map, so that the instances of a fleet can share one. The caller must not change it afterwards. */
@@ -140,12 +148,13 @@ public record InstanceRecord(
                 nextOffered,
                 follower,
                 listens,
-                peer);
+                peer,
+                token);
     }
 
     public InstanceRecord withListening(boolean next) {
         return new InstanceRecord(
-                spec, node, connectedMillis, files, states, readKeys, votes, offered, follower, next, peer);
+                spec, node, connectedMillis, files, states, readKeys, votes, offered, follower, next, peer, token);
     }
 
     /** Returns this instance without its read keys, which are the largest part of a record. */
@@ -166,7 +175,8 @@ public record InstanceRecord(
                 of(offered, file),
                 follower,
                 listens,
-                peer);
+                peer,
+                token);
     }
 
     private static <T> Map<String, T> of(Map<String, T> all, Predicate<String> file) {

@@ -3,6 +3,8 @@ package dev.attune.config.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
+import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.Bytes;
 import java.util.ArrayList;
@@ -114,14 +116,14 @@ final class CredentialsTest {
             List<String> encrypted = new ArrayList<>();
 
             Document stored =
-                    SecretMarks.encrypt(file, Credentials.find(content).mark(), plaintext -> {
+                    SecretMarks.encrypt(file, Credentials.mark(content, Credentials.find(content)), plaintext -> {
                         encrypted.add(plaintext);
                         return "{sealed:1.k.app~AA}";
                     });
 
             assertThat(encrypted).as("seed %d", SEED).containsOnly(password);
             assertThat(stored.values()).contains(content.values().get(0));
-            assertThat(Credentials.find(stored).keys()).isEmpty();
+            assertThat(Credentials.find(stored)).isEmpty();
         }
     }
 
@@ -136,6 +138,21 @@ final class CredentialsTest {
     void comment_exemptsOnlyItsKey() {
         assertThat(mark("a.properties", "# attune:plaintext maps.api-key\nmaps.api-key=a\nmail.api-key=b\n"))
                 .endsWith("maps.api-key=a\nmail.api-key={secret}b\n");
+    }
+
+    @Test
+    void masks_hideCredentials_andShowWhichChanged() {
+        assertThat(Credentials.mask(
+                        "a.properties",
+                        Format.of("a.properties"),
+                        "a.pwd=one\nb.pwd=two\nc=1",
+                        "a.pwd=one\nb.pwd=three\nc=2",
+                        ParseLimits.DEFAULT))
+                .isEqualTo(new Credentials.Masked(
+                        "a.pwd=••••••\nb.pwd=••••••\nc=1", "a.pwd=••••••\nb.pwd=•••••• (new secret)\nc=2"));
+        assertThat(Credentials.mask("tls.key", Format.of("tls.key"), "", PEM, ParseLimits.DEFAULT)
+                        .after())
+                .isEqualTo("•••••• (new secret)");
     }
 
     /** A quadratic rule would need hours. */
@@ -156,7 +173,8 @@ final class CredentialsTest {
     }
 
     private static String mark(String file, String text) {
-        return Credentials.find(read(file, text)).mark().toUtf8();
+        Document content = read(file, text);
+        return Credentials.mark(content, Credentials.find(content)).toUtf8();
     }
 
     private static Document read(String file, String text) {

@@ -41,11 +41,16 @@ public final class Apollo implements ForeignProtocol {
     }
 
     @Override
+    public boolean servesFiles(Map<String, String> settings, String environment) {
+        return environment.equals(settings.get("env"));
+    }
+
+    @Override
     public SortedMap<Integer, RouteTable> serve(Map<String, String> settings, Services services) {
         String environment = Names.require("env", settings.getOrDefault("env", ""));
         Namespaces namespaces =
                 new Namespaces(services.files(), services.settings(), new FollowedFiles(services), services.workers());
-        Signature signature = new Signature(services.accessKeys(), Clock.systemUTC());
+        Signature signature = new Signature(environment, services.accessKeys(), Clock.systemUTC());
         RouteTable table =
                 new RouteTable().facade(new Facade(name(), "/", false, signature, ApolloErrors::translateProblem));
         new ApolloConfigRoutes(

@@ -28,10 +28,12 @@ final class Signature implements Credential {
     private static final String SCHEME = "Apollo ";
     private static final String OPEN = "services";
 
+    private final String environment;
     private final AccessKeys keys;
     private final Clock clock;
 
-    Signature(AccessKeys keys, Clock clock) {
+    Signature(String environment, AccessKeys keys, Clock clock) {
+        this.environment = environment;
         this.keys = keys;
         this.clock = clock;
     }
@@ -45,6 +47,7 @@ final class Signature implements Credential {
         byte[] signature =
                 authorization.substring(authorization.lastIndexOf(':') + 1).getBytes(StandardCharsets.UTF_8);
         return keys.signer(
+                        environment,
                         application.get(),
                         token -> authorization.startsWith(SCHEME)
                                 && MessageDigest.isEqual(signature, sign(token, timestamp + "\n" + request.uri())))

@@ -58,6 +58,11 @@ public final class Nacos implements ForeignProtocol {
     }
 
     @Override
+    public boolean servesFiles(Map<String, String> settings, String environment) {
+        return true;
+    }
+
+    @Override
     public SortedMap<Integer, RouteTable> serve(Map<String, String> settings, Services services) {
         NacosAddressMapper places =
                 new NacosAddressMapper(Names.require(ENVIRONMENT, settings.getOrDefault(ENVIRONMENT, "")));

@@ -47,6 +47,11 @@ public final class SpringConfig implements ForeignProtocol {
     }
 
     @Override
+    public boolean servesFiles(Map<String, String> settings, String environment) {
+        return environment.equals(settings.get("env"));
+    }
+
+    @Override
     public SortedMap<Integer, RouteTable> serve(Map<String, String> settings, Services services) {
         String environment = Names.require("env", settings.getOrDefault("env", ""));
         String booleans = settings.getOrDefault(BOOLEANS, "");

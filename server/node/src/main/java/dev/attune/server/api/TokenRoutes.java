@@ -88,14 +88,21 @@ public final class TokenRoutes implements Routes {
         String role = wanted.role();
         if (name == null || role == null)
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "name, role: missing (expected: both)");
-        if (wanted.apolloKey() != null) name("apolloKey", wanted.apolloKey());
         Optional<Duration> validFor = Optional.ofNullable(wanted.validSeconds()).map(Duration::ofSeconds);
         Scope scope = ScopeJson.toScope(wanted.grants(), wanted.keys(), wanted.groups());
         Supplier<TokenService.Created> create =
                 () -> tokens.create(request.principal(), name, Role.parse(role), validFor, scope);
         String signing = wanted.apolloKey();
-        TokenService.Created created = signing == null ? create.get() : keys.keep(request.principal(), signing, create);
+        TokenService.Created created =
+                signing == null ? create.get() : createAccessKey(request.principal(), signing, create);
         return Reply.json(201, new CreatedToken(toInfo(created.record()), created.token()));
+    }
+
+    private TokenService.Created createAccessKey(
+            Principal caller, String address, Supplier<TokenService.Created> create) {
+        String[] parts =
+                (address.contains("/") ? address : TokenRequest.APOLLO_ENVIRONMENT + "/" + address).split("/", 2);
+        return keys.keep(caller, name("apolloKey", parts[0]), name("apolloKey", parts[1]), create);
     }
 
     private Reply groups(Request request) {

@@ -48,7 +48,7 @@ public final class BackupSchedule {
             if (!newest.plus(options.every()).isAfter(now)) {
                 Path file = folder.save(now, backup, options.keep());
                 newestMillis = now.toEpochMilli();
-                LOG.info("event=backup-saved file={}", file);
+                LOG.info("event=backup-saved file={} advice=\"a restore also needs the file secret-keys\"", file);
             }
             problem = "";
             failedPolls = 0;

@@ -141,6 +141,11 @@ public final class DataDirectory {
 
     /** Returns the file with the encryption keys for secrets. */
     public Path secretKeys() {
+        return secretKeys(directory);
+    }
+
+    /** Returns the file of the encryption keys in a directory that is not open. */
+    public static Path secretKeys(Path directory) {
         return directory.resolve("secret-keys");
     }
 

@@ -200,7 +200,7 @@ public final class AttuneNode implements AutoCloseable {
         LiveStreams streams = access.createStreams();
         startClientGate(streams);
         RouteTable table = new RouteTable().admitBy(upgrade::admit);
-        Mounted mounted = mount(table, streams, secrets);
+        Mounted mounted = mount(table, streams, secrets, wanted);
         new FacadeRoutes(wanted).mount(table);
         autopilot = mounted.autopilot();
         migration = mounted.migration();
@@ -323,13 +323,13 @@ public final class AttuneNode implements AutoCloseable {
     /** The parts that the node still needs after it has mounted their routes. */
     private record Mounted(Services services, Autopilot autopilot, MigrationRunner migration) {}
 
-    private Mounted mount(RouteTable table, LiveStreams streams, Secrets secrets) {
+    private Mounted mount(RouteTable table, LiveStreams streams, Secrets secrets, List<FacadeOptions> wanted) {
         Audit audit = new Audit(clock);
         KeyService keys = keys(table, streams, audit);
         AccessKeys signing = access.mount(table, secrets, audit);
         InstanceDirectory directory = instanceWiring.directory();
         PolicyTexts policies = new PolicyTexts(metricStep);
-        InstanceReader connected = new ClusterInstanceReader(directory, problems.monitor());
+        InstanceReader connected = new ClusterInstanceReader(directory, problems.monitor(), wanted, access.tokens());
         CompletableFuture<TrafficSurvey> survey = new CompletableFuture<>();
         CheckedDelivery votes = new CheckedDelivery(
                 new CheckedDelivery.Dependencies(

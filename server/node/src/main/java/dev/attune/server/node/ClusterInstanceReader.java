@@ -1,7 +1,9 @@
 package dev.attune.server.node;
 
+import dev.attune.access.Principal;
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
+import dev.attune.http.Authorizer;
 import dev.attune.services.auth.TokenProblems;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.instances.InstanceDirectory;
@@ -11,9 +13,12 @@ import dev.attune.services.problems.DatedProblem;
 import dev.attune.services.problems.ProblemMonitor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Tells the write path which instances are connected, and which are refused. */
-record ClusterInstanceReader(InstanceDirectory directory, ProblemMonitor problems) implements InstanceReader {
+record ClusterInstanceReader(
+        InstanceDirectory directory, ProblemMonitor problems, List<FacadeOptions> facades, Authorizer tokens)
+        implements InstanceReader {
     @Override
     public FleetView<List<InstanceRecord>> list(String environment, String application, ReadLevel level) {
         return Futures.await(directory.list(environment, application, level));
@@ -27,5 +32,16 @@ record ClusterInstanceReader(InstanceDirectory directory, ProblemMonitor problem
                     && each.problem().scope().environment().equals(environment))
                 applications.addAll(each.problem().scope().applications());
         return applications;
+    }
+
+    @Override
+    public List<Principal> listAnonymous(String environment) {
+        return facades.stream()
+                .filter(each -> each.protocol().servesFiles(each.settings(), environment))
+                .flatMap(each -> each.anonymousToken().stream())
+                // A token that is no longer valid has nothing to lose.
+                .map(each -> Futures.await(
+                        tokens.authenticate(Optional.of(each.text())).exceptionally(refused -> Principal.ANONYMOUS)))
+                .toList();
     }
 }

@@ -3,6 +3,7 @@ package dev.attune.server.node;
 import dev.attune.http.RouteTable;
 import dev.attune.server.membership.LeaderTasks;
 import dev.attune.server.session.OutdatedClients;
+import dev.attune.services.auth.AccessKeys;
 import dev.attune.services.auth.RefusedTokens;
 import dev.attune.services.auth.TokenProblems;
 import dev.attune.services.bake.OpenHarm;
@@ -20,6 +21,7 @@ import dev.attune.services.problems.ProblemRoutes;
 import dev.attune.services.problems.ProblemService;
 import dev.attune.services.problems.ProblemSources;
 import dev.attune.services.rollouts.RolloutParts;
+import dev.attune.services.secrets.PlaintextCredentials;
 import dev.attune.services.subscribe.SubscriptionService;
 import dev.attune.services.upgrade.UpgradeService;
 import dev.attune.transport.PeerTransport;
@@ -61,6 +63,7 @@ final class ProblemWiring {
         local.add("foreign nodes", new ForeignNodeProblems(transport.foreignNodes()));
         local.add("restarts", new OverdueRestarts(instances));
         shared.add("channels", new FailingChannels(store));
+        shared.add("access keys", AccessKeys.createProblemSource(store));
         shared.add("bake times", new OpenHarm(store));
         shared.add("schedules", new HeldSchedules(store));
         shared.add("upgrade", UpgradeService.createProblemSource(store));
@@ -122,6 +125,9 @@ final class ProblemWiring {
                 1,
                 "token-departures",
                 () -> instances.drainDepartures(use -> tokens.recordDeparture(use, clock.millis())));
+        PlaintextCredentials credentials = new PlaintextCredentials(store);
+        shared.add("credentials", credentials);
+        everyNode.every(ROUND_SECONDS, "plaintext-credentials", credentials::runRound);
         everyNode.every(ROUND_SECONDS, "token-returns", tokens::recordReturns);
         ProblemRecorder recorder = new ProblemRecorder(store);
         leader.every(ROUND_SECONDS, "problem-events", () -> {

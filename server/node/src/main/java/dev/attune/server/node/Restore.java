@@ -13,15 +13,20 @@ import dev.attune.model.os.PrivatePaths;
 import dev.attune.server.datadir.DataDirectory;
 import dev.attune.server.datadir.FileTree;
 import dev.attune.server.datadir.NodeIdentity;
+import dev.attune.server.datadir.PrivateFile;
 import dev.attune.server.membership.ClusterBootstrap;
 import dev.attune.server.options.NodeOptions;
+import dev.attune.services.auth.SigningKey;
 import dev.attune.services.auth.TokenRecord;
 import dev.attune.services.auth.TokenService;
 import dev.attune.services.cluster.DataFormat;
 import dev.attune.services.cluster.Member;
 import dev.attune.services.cluster.RestoreHold;
 import dev.attune.services.cluster.RestoreService;
+import dev.attune.services.notify.delivery.NotificationKeys;
 import dev.attune.services.rollouts.OpenVotes;
+import dev.attune.services.secrets.MissingKeyScanner;
+import dev.attune.services.secrets.SecretKeys;
 import dev.attune.services.upgrade.StoredLevel;
 import dev.attune.storage.revisions.MvRevisionStore;
 import dev.attune.storage.revisions.RevisionOptions;
@@ -40,9 +45,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the data directory for a member of a new cluster from a backup (O2). Data and revisions are preserved. The
@@ -56,6 +63,15 @@ public final class Restore {
     private static final int PREDECESSORS_MAX = 8;
 
     private Restore() {}
+
+    /**
+     * What the operator has chosen.
+     *
+     * @param hold whether notifications and schedules wait until the restore is accepted
+     * @param keyFile the encryption keys of the backup's cluster; null if none are given
+     * @param withoutKeys whether to restore secrets that cannot be decrypted
+     */
+    public record Choices(boolean hold, @Nullable Path keyFile, boolean withoutKeys) {}
 
     /**
      * The result of a restore.
@@ -81,11 +97,11 @@ public final class Restore {
      * @throws DamagedSnapshotException if the backup is corrupt; nothing is created then
      */
     public static Restored into(NodeOptions options, Path backup) throws IOException {
-        return into(options, backup, false);
+        return into(options, backup, new Choices(false, null, false));
     }
 
-    /** @param hold whether notifications and schedules wait until the restore is accepted */
-    public static Restored into(NodeOptions options, Path backup, boolean hold) throws IOException {
+    /** Also fails with {@code FAILED_PRECONDITION} if the backup has secrets that the chosen keys do not decrypt. */
+    public static Restored into(NodeOptions options, Path backup, Choices choices) throws IOException {
         Path directory = options.dataDirectory();
         requireEmpty(directory);
         SnapshotHeader header = verified(backup);
@@ -97,7 +113,7 @@ public final class Restore {
         PrivatePaths.createDirectories(directory);
         boolean done = false;
         try {
-            Restored restored = write(options, backup, header, hold);
+            Restored restored = write(options, backup, header, choices);
             done = true;
             return restored;
         } finally {
@@ -131,7 +147,7 @@ public final class Restore {
         }
     }
 
-    private static Restored write(NodeOptions options, Path backup, SnapshotHeader header, boolean hold)
+    private static Restored write(NodeOptions options, Path backup, SnapshotHeader header, Choices choices)
             throws IOException {
         String networkId = networkId(options, header);
         String clusterId = options.peers().size() > 1 ? "" : UUID.randomUUID().toString();
@@ -143,8 +159,9 @@ public final class Restore {
                 CheckedSnapshotReader content = SnapshotFiles.readOnly(backup)) {
             store.restore(content);
             NodeIdentity.requireSupported(backup.toString(), DataFormat.read(range -> read(store, range)));
+            installKeys(store, options, choices);
             long index = store.appliedIndex() + 1;
-            Operation holding = new RestoreHold(store.revision(), hold, 0).store();
+            Operation holding = new RestoreHold(store.revision(), choices.hold(), 0).store();
             CommandResult done =
                     store.apply(index, new Command.Mutate(null, newIdentity(store, options, clusterId, holding)));
             if (done.error() != null) throw new IOException("the new identity was refused: " + done.message());
@@ -162,6 +179,25 @@ public final class Restore {
         }
         new NodeIdentity(options.id(), networkId, options.consensus().engine(), false, true).write(directory);
         return new Restored(header.clusterId(), clusterId, revision);
+    }
+
+    private static void installKeys(Store store, NodeOptions options, Choices choices) throws IOException {
+        Path given = choices.keyFile();
+        SecretKeys keys = given == null ? SecretKeys.none() : SecretKeys.read(given);
+        if (given != null && keys.fingerprints().isEmpty())
+            throw new IOException(given + " does not exist, or has no encryption key");
+        Set<String> missing = MissingKeyScanner.findMissing(
+                range -> read(store, range), List.of(SigningKey.all(), NotificationKeys.CHANNELS), keys);
+        if (!missing.isEmpty() && !choices.withoutKeys())
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "The backup has secrets that need the encryption key " + String.join(", ", missing)
+                            + (given == null ? "" : ", and no key in " + given + " decrypts them")
+                            + ". Pass the file secret-keys of the old cluster with --restore-keys. To restore although"
+                            + " nobody can read these secrets, pass --restore-without-keys.");
+        Path file = DataDirectory.secretKeys(options.dataDirectory());
+        if (given != null) PrivateFile.write(file, keys.format());
+        else if (missing.isEmpty() && options.peers().size() <= 1) SecretKeyFile.create(file);
     }
 
     /** A witness has no data to restore, and needs only the identity of its cluster. */

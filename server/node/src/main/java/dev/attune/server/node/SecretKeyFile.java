@@ -57,7 +57,7 @@ final class SecretKeyFile {
         return new SecretKeyFile(file, keys);
     }
 
-    private static void create(Path file) throws IOException {
+    static void create(Path file) throws IOException {
         SecureRandom random = new SecureRandom();
         byte[] key = new byte[SecretKeys.KEY_BYTES];
         random.nextBytes(key);

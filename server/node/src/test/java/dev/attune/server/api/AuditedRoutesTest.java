@@ -43,6 +43,7 @@ final class AuditedRoutesTest {
             Map.entry("removeKey", "file.publish"),
             Map.entry("editKeys", "file.publish"),
             Map.entry("rotateSecrets", "file.publish"),
+            Map.entry("encryptCredentials", "file.publish"),
             Map.entry("deleteFile", "file.delete"),
             Map.entry("rollbackFile", "file.rollback"),
             Map.entry("putFileSettings", "file.settings"),
@@ -225,6 +226,8 @@ final class AuditedRoutesTest {
         as.done("PUT", ORDERS + "app.yaml/gray/two", "{\"text\":\"a: 6\\n\",\"percent\":10}");
         as.done("DELETE", ORDERS + "app.yaml/gray/two", "");
         as.done("POST", "/api/v1/envs/prod/apps/orders/secrets/rotate", "");
+        as.done("PUT", "/api/v1/envs/prod/apps/orders/files/db.properties?plaintext=true", "password=old");
+        as.done("POST", "/api/v1/envs/prod/apps/orders/secrets/encrypt", "");
         as.done("PUT", "/api/v1/envs/prod/apps/orders/signals/settings", "{\"keep\":[\"orders_total\"]}");
         as.done("DELETE", ORDERS + "app.yaml/releases/2", "");
         as.done("POST", "/api/v1/envs/copy/promote", "{\"from\":\"prod\"}");

@@ -2,6 +2,7 @@ package dev.attune.services.auth;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
+import dev.attune.api.health.Finding;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -9,22 +10,30 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.problems.OpenProblem;
+import dev.attune.services.problems.ProblemScope;
+import dev.attune.services.problems.ProblemSource;
 import dev.attune.services.secrets.Secrets;
+import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The tokens with which an application's clients sign requests. An application that has an access key refuses unsigned
- * requests. Thread-safe. {@link #keep} blocks, so call it on a worker thread; {@link #signer} is asynchronous.
+ * The secrets with which an application's clients sign requests. An application that has an access key refuses unsigned
+ * requests in that key's environment. Thread-safe. {@link #keep} blocks, so call it on a worker thread; {@link #signer} is asynchronous.
  */
 public final class AccessKeys {
-    // An encrypted value is bound to a file address. Access keys are valid in every environment.
+    // An encrypted value is bound to a file address.
     private static final String EVERYWHERE = "all";
     private static final String FILE = "access-key.txt";
+    private static final int SECRET_BYTES = 32;
 
+    private final SecureRandom random = new SecureRandom();
     private final KeyspaceClient reads;
     private final Secrets secrets;
     private final TokenService tokens;
@@ -36,38 +45,42 @@ public final class AccessKeys {
     }
 
     /**
-     * Creates a token and stores it as an access key of the application.
+     * Creates a token and an access key that has its permissions. The token's own secret is discarded, so the key can only sign.
      *
      * @throws AttuneException {@code FAILED_PRECONDITION} if this node has no encryption key; no token is created then
      */
-    public TokenService.Created keep(Principal caller, String application, Supplier<TokenService.Created> create) {
+    public TokenService.Created keep(
+            Principal caller, String environment, String application, Supplier<TokenService.Created> create) {
         caller.require(Permission.ADMIN);
-        // Check that encryption works first. Otherwise a token would be created that nobody ever receives.
-        secrets.sealed(toAddress(application), "");
-        TokenService.Created token = create.get();
-        SigningKey key = new SigningKey(application, secrets.sealed(toAddress(application), token.token()));
-        Operation put = Operation.Put.of(SigningKey.key(token.record().id()), key.encode());
+        byte[] bits = new byte[SECRET_BYTES];
+        random.nextBytes(bits);
+        String secret = HexFormat.of().formatHex(bits);
+        SigningKey key = new SigningKey(application, secrets.sealed(toAddress(application), secret), environment);
+        reads.requireCurrentFormat("An Apollo access key");
+        TokenRecord token = create.get().record();
+        Operation put = Operation.Put.of(SigningKey.key(token.id()), key.encode());
         reads.run(new Operation.Txn(List.of(), List.of(put), List.of()));
-        return token;
+        return new TokenService.Created(secret, token);
     }
 
     /**
-     * Completes with the principal that signed a request; empty if the application has no access keys, and so needs no
+     * Completes with the principal that signed a request; empty if the application has no access keys in the environment, and so needs no
      * signature. Fails with {@code UNAUTHENTICATED} if none of its keys signed the request, or that key is no longer
      * valid.
      *
-     * @param signed whether the request was signed with this token
+     * @param signed whether the request was signed with this secret
      */
-    public CompletableFuture<Optional<Principal>> signer(String application, Predicate<String> signed) {
+    public CompletableFuture<Optional<Principal>> signer(
+            String environment, String application, Predicate<String> signed) {
         return reads.async().range(SigningKey.all(), ReadLevel.STALE).thenCompose(all -> {
             boolean any = false;
             for (KeyValue each : all) {
                 SigningKey key = SigningKey.decode(each.value());
-                if (!key.application().equals(application)) continue;
+                if (!key.application().equals(application)
+                        || !environment.equals(Objects.requireNonNullElse(key.environment(), environment))) continue;
                 any = true;
-                String token = secrets.reveal(toAddress(application), key.sealed(), null);
-                if (signed.test(token))
-                    return tokens.authenticate(Optional.of(token)).thenApply(Optional::of);
+                if (signed.test(secrets.reveal(toAddress(application), key.sealed(), null)))
+                    return tokens.holder(SigningKey.toTokenId(each.key())).thenApply(Optional::of);
             }
             if (any)
                 throw new AttuneException(
@@ -75,6 +88,28 @@ public final class AccessKeys {
                         "Unauthorized: application " + application + " has access keys, and none of them signed this.");
             return CompletableFuture.completedFuture(Optional.empty());
         });
+    }
+
+    /** Returns the source that names the keys of earlier versions. */
+    public static ProblemSource createProblemSource(KeyspaceClient store) {
+        return now -> store.range(SigningKey.all(), ReadLevel.STALE).stream()
+                .filter(each -> SigningKey.decode(each.value()).environment() == null)
+                .map(each -> describeUnlimited(
+                        SigningKey.toTokenId(each.key()),
+                        SigningKey.decode(each.value()).application()))
+                .toList();
+    }
+
+    private static OpenProblem describeUnlimited(String id, String application) {
+        return new OpenProblem(
+                ProblemScope.ADMINISTRATORS,
+                Finding.advice(
+                        "apollo-key-unlimited",
+                        id,
+                        "The Apollo access key " + id + " of " + application
+                                + " is not limited to one environment, and also works as a token.",
+                        "Give its clients a key of attune token create --apollo-key ENV/" + application
+                                + ", then run: attune token revoke " + id));
     }
 
     private static Coordinate toAddress(String application) {

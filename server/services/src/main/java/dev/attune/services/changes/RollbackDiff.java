@@ -79,7 +79,7 @@ final class RollbackDiff {
         keys.addAll(then.redeclared);
         List<LineDiff.Line> lines = !keys.isEmpty()
                 ? List.of()
-                : ReleaseDiff.compareLines(now.toText(), then.toText()).stream()
+                : ReleaseDiff.compareLines(file.file(), snapshot.format(), now.toText(), then.toText()).stream()
                         .filter(each -> each.kind() != LineDiff.Kind.SAME)
                         .toList();
         // Without the current release, so that a tuning step does not outdate a reviewed plan.
@@ -93,7 +93,7 @@ final class RollbackDiff {
                 then.release,
                 keys.stream()
                         .limit(shown)
-                        .map(each -> each.mapValues(RollbackDiff::show))
+                        .map(each -> Secrets.maskValues(each).mapValues(RollbackDiff::show))
                         .map(each -> new DiffResponse.Key(show(each.key()), each.before(), each.after(), null))
                         .toList(),
                 lines.stream()

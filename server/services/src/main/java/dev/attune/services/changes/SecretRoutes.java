@@ -23,10 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Rotation of the key that secrets are encrypted with. */
+/** Encrypts an application's stored values: its secrets with a new key, or its plaintext credentials. */
 public final class SecretRoutes implements Routes {
-    private static final String MESSAGE = "Rotate the key of secret values";
-
     private final PublishService publisher;
     private final SettingsService settings;
     private final ChangeService changes;
@@ -40,14 +38,27 @@ public final class SecretRoutes implements Routes {
     @Override
     public void mount(RouteTable table) {
         table.add(Route.post(
-                        "/api/v1/envs/{env}/apps/{app}/secrets/rotate", Permission.ADMIN, "rotateSecrets", this::rotate)
+                        "/api/v1/envs/{env}/apps/{app}/secrets/rotate",
+                        Permission.ADMIN,
+                        "rotateSecrets",
+                        request -> rotate(request, false))
                 .needs(Verb.ADMIN)
                 .returns(200, RotationResponse.class)
                 .summary("Encrypts the secrets of every current file again with the first key of this node. Submits"
                         + " changes instead where approvals are required."));
+        table.add(
+                Route.post(
+                                "/api/v1/envs/{env}/apps/{app}/secrets/encrypt",
+                                Permission.ADMIN,
+                                "encryptCredentials",
+                                request -> rotate(request, true))
+                        .needs(Verb.ADMIN)
+                        .returns(200, RotationResponse.class)
+                        .summary(
+                                "Encrypts the evident credentials that current files have in plaintext. Submits changes instead where approvals are required."));
     }
 
-    private Reply rotate(Request request) {
+    private Reply rotate(Request request, boolean credentials) {
         Principal caller = request.principal();
         String environment = FileRequests.name("environment", request.path("env"));
         String application = FileRequests.name("application", request.path("app"));
@@ -55,13 +66,16 @@ public final class SecretRoutes implements Routes {
                                 .forApplications(List.of(application))
                                 .approvals()
                         == 0
-                ? release(caller, environment, application)
-                : submit(caller, environment, application);
+                ? release(caller, environment, application, credentials)
+                : submit(caller, environment, application, credentials);
         return Reply.json(200, response);
     }
 
-    private RotationResponse release(Principal caller, String environment, String application) {
-        Map<Coordinate, Long> made = publisher.rotate(caller, environment, application, WriteOptions.because(MESSAGE));
+    private RotationResponse release(Principal caller, String environment, String application, boolean credentials) {
+        // A file whose readers would lose a value is found before any is released.
+        if (credentials) publisher.planRotation(caller, environment, application, true, each -> {});
+        Map<Coordinate, Long> made = publisher.rotate(
+                caller, environment, application, credentials, WriteOptions.because(describe(credentials)));
         return new RotationResponse(
                 made.entrySet().stream()
                         .map(each -> new RotationResponse.Entry(each.getKey().toString(), each.getValue()))
@@ -69,25 +83,31 @@ public final class SecretRoutes implements Routes {
                 null);
     }
 
-    private RotationResponse submit(Principal caller, String environment, String application) {
-        RotationSubmitter submitter = new RotationSubmitter(caller, environment);
+    private RotationResponse submit(Principal caller, String environment, String application, boolean credentials) {
+        RotationSubmitter submitter = new RotationSubmitter(caller, environment, describe(credentials));
         // The first pass finds a missing key before any change is submitted.
-        publisher.planRotation(caller, environment, application, each -> {});
+        publisher.planRotation(caller, environment, application, credentials, each -> {});
 
-        publisher.planRotation(caller, environment, application, submitter::add);
+        publisher.planRotation(caller, environment, application, credentials, submitter::add);
         submitter.flush();
         return new RotationResponse(List.of(), emptyToNull(submitter.ids));
+    }
+
+    private static String describe(boolean credentials) {
+        return credentials ? "Encrypt credentials" : "Rotate the key of secret values";
     }
 
     /** Submits files in as few changes as the limits of a change allow, and holds one change at a time. */
     private final class RotationSubmitter {
         private final Principal caller;
         private final String environment;
+        private final String message;
         private final List<String> ids = new ArrayList<>();
         private final List<ChangeService.Text> texts = new ArrayList<>();
         private long bytes;
 
-        RotationSubmitter(Principal caller, String environment) {
+        RotationSubmitter(Principal caller, String environment, String message) {
+            this.message = message;
             this.caller = caller;
             this.environment = environment;
         }
@@ -108,7 +128,7 @@ public final class SecretRoutes implements Routes {
             List<ChangeService.Text> change = List.copyOf(texts);
             texts.clear();
             bytes = 0;
-            Change draft = changes.create(caller, environment, MESSAGE, change);
+            Change draft = changes.create(caller, environment, message, change);
             Change submitted = changes.submit(caller, environment, draft.id());
             ids.add(submitted.id());
         }

@@ -19,6 +19,11 @@ public interface ForeignProtocol {
     /** Returns the settings that {@code --facade} accepts for this protocol, with their defaults. */
     Map<String, String> settings();
 
+    /** Returns whether its clients get the files of an environment, and so need the permission for their secrets. */
+    default boolean servesFiles(Map<String, String> settings, String environment) {
+        return false;
+    }
+
     /**
      * Returns the routes of each listener, by its offset from the main port (0 for the main listener). The root of each
      * table is a {@link dev.attune.http.Facade}, which defines how credentials are read and how errors are sent. The

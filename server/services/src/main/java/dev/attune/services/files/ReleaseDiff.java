@@ -1,7 +1,10 @@
 package dev.attune.services.files;
 
 import dev.attune.config.diff.KeyDiff;
+import dev.attune.config.edit.CredentialRule;
+import dev.attune.config.edit.Credentials;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
@@ -39,7 +42,11 @@ public record ReleaseDiff(
         return new ReleaseDiff(
                 from,
                 release.number(),
-                compareLines(before.map(ReleaseDiff::describe).orElse(""), describe(after)),
+                compareLines(
+                        file.file(),
+                        after.format(),
+                        before.map(ReleaseDiff::describe).orElse(""),
+                        describe(after)),
                 () -> compareKeys(file.file(), before, after),
                 after.revision());
     }
@@ -51,6 +58,8 @@ public record ReleaseDiff(
         Bytes older = before.map(view -> view.release().text()).orElse(Bytes.EMPTY);
         keys.addAll(KeyDiff.betweenProfiles(
                 file, after.format(), older, after.release().text(), NodeLimits.parsing()));
+        keys.replaceAll(
+                each -> each.mapValues(value -> CredentialRule.matches(each.key(), value) ? SecretSyntax.MASK : value));
         return keys;
     }
 
@@ -61,10 +70,11 @@ public record ReleaseDiff(
                 : TextFile.shown(release.text());
     }
 
-    /** Compares two contents, or fails with {@code TOO_LARGE} if the heap is too small for their number of lines. */
-    public static List<LineDiff.Line> compareLines(String before, String after) {
+    /** Compares two contents with their credentials masked, or fails with {@code TOO_LARGE} if the heap is too small for their number of lines. */
+    public static List<LineDiff.Line> compareLines(String file, Format format, String before, String after) {
         reserveLines(countLines(before) + countLines(after));
-        return LineDiff.between(before, after);
+        Credentials.Masked masked = Credentials.mask(file, format, before, after, NodeLimits.parsing());
+        return LineDiff.between(masked.before(), masked.after());
     }
 
     private static long countLines(String text) {

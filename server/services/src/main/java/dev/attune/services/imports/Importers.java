@@ -94,7 +94,7 @@ public final class Importers {
     }
 
     /** Returns the addresses of the files that import this file. */
-    Set<String> find(FileSnapshot snapshot) {
+    public Set<String> find(FileSnapshot snapshot) {
         Coordinate file = snapshot.file();
         if (wanted.add(new FileName(file.application(), file.file()))) {
             indexed.clear();

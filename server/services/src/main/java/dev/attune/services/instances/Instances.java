@@ -149,10 +149,21 @@ public final class Instances implements InstanceRegistry {
                 Map.of(),
                 follower,
                 false,
-                peer);
+                peer,
+                describeToken(caller, spec.environment()));
         Live live = register(new InstanceScope(spec.environment(), spec.application()), record, caller, spec);
         live.publish(Change.JOINED);
         return live;
+    }
+
+    private static InstanceRecord.@Nullable Token describeToken(Principal caller, String environment) {
+        List<InstanceRecord.FilePattern> files = caller.rights().ofSecrets().grants().stream()
+                .filter(each -> each.covers(environment, "", ""))
+                .map(each -> new InstanceRecord.FilePattern(each.application(), each.file()))
+                .toList();
+        return files.contains(new InstanceRecord.FilePattern("*", "*"))
+                ? null
+                : new InstanceRecord.Token(caller.name(), files);
     }
 
     private synchronized Live register(

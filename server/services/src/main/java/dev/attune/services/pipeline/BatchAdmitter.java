@@ -42,7 +42,7 @@ final class BatchAdmitter {
             ContentChecker checker,
             InstanceReader instances) {
         this.store = store;
-        this.parser = new ContentParser(secrets);
+        this.parser = new ContentParser(secrets, new SecretReaders(instances));
         this.declared = new DeclaredValues(store, policies);
         this.rolloutIndex = new RolloutIndexCache(store);
         this.validator = new EditValidator(store, checker, rolloutIndex, declared);

@@ -184,7 +184,9 @@ final class BatchPlanner {
             return withContent(
                     edit, stored, parser.editKeys(stored, keys.keys(), SecretOptions.of(batch.metadata(), file)));
         if (edit instanceof FileEdit.Put put) return resolvePut(put, stored);
-        if (edit instanceof FileEdit.Reencrypt) return withContent(edit, stored, parser.reencrypt(stored));
+        if (edit instanceof FileEdit.Reencrypt again)
+            return withContent(
+                    edit, stored, again.credentials() ? parser.encryptCredentials(stored) : parser.reencrypt(stored));
         if (edit instanceof FileEdit.PutCanary put) {
             FileSnapshot snapshot = stored.withRequestedType(put.servedType());
             return resolveWholeFile(

@@ -1,5 +1,6 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.config.edit.Credentials;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.NamedSecrets;
@@ -11,6 +12,7 @@ import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -21,9 +23,12 @@ import dev.attune.services.checks.ServedFormat;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.secrets.ExposedSecrets;
+import dev.attune.services.secrets.SecretKeyIndex;
 import dev.attune.services.secrets.Secrets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,7 +40,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns what an author sends into a parsed content with encrypted secrets. Every new content and every rollback ends in {@link #keepSecrets}.
+ * Turns what an author sends into a parsed content with encrypted secrets. Every new content and every rollback passes {@link #selectSecrets}.
  * Thread-safe; blocks.
  */
 final class ContentParser {
@@ -45,9 +50,13 @@ final class ContentParser {
     private static final Pattern MEANT_AS_PLACEHOLDER =
             Pattern.compile("^[\"']?\\$\\{.*}[\"']?$|\\$\\{[\\w./@-]++#|://|^jdbc:|\\{\\{");
 
-    private final Secrets secrets;
+    private static final int KEYS_NAMED = 5;
 
-    ContentParser(Secrets secrets) {
+    private final Secrets secrets;
+    private final SecretReaders readers;
+
+    ContentParser(Secrets secrets, SecretReaders readers) {
+        this.readers = readers;
         this.secrets = secrets;
     }
 
@@ -76,27 +85,78 @@ final class ContentParser {
     private Document encryptNext(
             FileSnapshot snapshot, List<StoredRelease> replaced, Bytes content, SecretOptions options) {
         Document next = encrypt(snapshot.file(), snapshot.format(), content);
-        return keepSecrets(snapshot, replaced, next, options, ContentParser::requirePlaceholder);
+        if (options.plaintext()) return next;
+        Set<NamedValue> selected = selectSecrets(snapshot, replaced, next, options, ContentParser::requirePlaceholder);
+        Set<NamedValue> credentials = Credentials.find(next);
+        for (StoredRelease each : replaced)
+            if (!credentials.isEmpty()) credentials.removeAll(Credentials.find(snapshot.parse(each)));
+        selected.addAll(credentials);
+        return encryptUnmarked(snapshot, replaced, next, selected);
+    }
+
+    /** Returns the current content with its evident credentials encrypted. */
+    Document encryptCredentials(FileSnapshot snapshot) {
+        Document current =
+                snapshot.parse(snapshot.readRelease(snapshot.present().stable()));
+        Set<NamedValue> credentials = Credentials.find(current);
+        if (credentials.isEmpty()) return current;
+        readers.requireAccess(snapshot, listKeys(credentials));
+        return encryptSelected(snapshot, current, credentials);
+    }
+
+    /** Encrypts values that have no mark. The author is told of keys that were not secret before, and their readers must keep them. */
+    private Document encryptUnmarked(
+            FileSnapshot snapshot, List<StoredRelease> replaced, Document next, Set<NamedValue> selected) {
+        if (selected.isEmpty()) return next;
+        Set<String> known = new HashSet<>();
+        for (StoredRelease each : replaced) known.addAll(SecretKeyIndex.listFields(snapshot.parse(each)));
+        String keys = listKeys(
+                selected.stream().filter(each -> !known.contains(each.field())).toList());
+        if (keys.isEmpty()) return encryptSelected(snapshot, next, selected);
+        readers.requireAccess(snapshot, keys);
+        Document encrypted;
+        try {
+            encrypted = encryptSelected(snapshot, next, selected);
+        } catch (AttuneException e) {
+            throw new AttuneException(
+                    e.code(),
+                    keys + " must be encrypted, unless you pass --plaintext for a public value: " + e.getMessage(),
+                    e);
+        }
+        RequestWarnings.addNote("Stored as a secret in " + snapshot.file().application() + "/"
+                + snapshot.file().file() + ": " + keys
+                + ". Applications need the permission read-secret. For a public value, pass --plaintext, or write the comment "
+                + Credentials.PUBLIC + " KEY");
+        return encrypted;
+    }
+
+    private static String listKeys(Collection<NamedValue> values) {
+        List<String> keys = values.stream().map(NamedValue::key).distinct().toList();
+        return String.join(", ", keys.subList(0, Math.min(KEYS_NAMED, keys.size())))
+                + (keys.size() > KEYS_NAMED ? ", …" : "");
     }
 
     /**
-     * Encrypts the unmarked values of a content that must not be stored in plaintext.
+     * Returns the unmarked values of a content whose keys are secret.
      *
      * @param onPlaceholder receives each of them that stays as it is, because encryption would disable its placeholder
      */
-    private Document keepSecrets(
+    private Set<NamedValue> selectSecrets(
             FileSnapshot snapshot,
             List<StoredRelease> replaced,
             Document next,
             SecretOptions options,
             Consumer<NamedValue> onPlaceholder) {
-        if (options.plaintext()) return next;
-        Set<NamedValue> selected = new HashSet<>();
+        Set<NamedValue> selected = new LinkedHashSet<>();
         for (NamedValue each : new SecretSelector(secrets, snapshot, replaced, next, options).select())
             if (SecretSyntax.isLiteral(each.value())) selected.add(each);
             else onPlaceholder.accept(each);
+        return selected;
+    }
+
+    private Document encryptSelected(FileSnapshot snapshot, Document next, Set<NamedValue> selected) {
         if (selected.isEmpty()) return next;
-        Document encrypted = encrypt(snapshot.file(), next.format(), NamedValue.mark(next, selected));
+        Document encrypted = encrypt(snapshot.file(), next.format(), Credentials.mark(next, selected));
         Set<String> supplied = new HashSet<>(next.suppliedSecrets());
         supplied.addAll(encrypted.suppliedSecrets());
         return encrypted.withSuppliedSecrets(supplied);
@@ -120,12 +180,11 @@ final class ContentParser {
         Bytes marked = current.filter(ContentParser::hasSecrets)
                 .map(each -> SecretMarks.restoreKeepingSecrets(snapshot.parse(each), content))
                 .orElse(content.bytes());
-        return keepSecrets(
+        Document next = marked.equals(content.bytes()) ? content : encrypt(snapshot.file(), content.format(), marked);
+        return encryptSelected(
                         snapshot,
-                        current.stream().toList(),
-                        marked.equals(content.bytes()) ? content : encrypt(snapshot.file(), content.format(), marked),
-                        options,
-                        placeholder -> {})
+                        next,
+                        selectSecrets(snapshot, current.stream().toList(), next, options, placeholder -> {}))
                 .bytes();
     }
 
@@ -148,8 +207,20 @@ final class ContentParser {
     private Document parse(FileSnapshot snapshot, List<StoredRelease> replaced, Bytes content, SecretOptions options) {
         LIMITS.requireSize(content);
         Bytes marked = snapshot.current() == 0 ? content : fillNamedSecrets(snapshot, replaced.get(0), content);
-        if (!options.plaintext()) for (StoredRelease each : replaced) marked = restoreMarks(snapshot, each, marked);
+        if (!options.plaintext())
+            for (StoredRelease each : replaced)
+                marked = restoreMarks(snapshot, each, markCredentialLines(snapshot, each, marked));
         return encryptNext(snapshot, replaced, marked, options);
+    }
+
+    /** In plain text, an author must mark each secret again. That is not asked for a credential, which needed no mark at first. */
+    private static Bytes markCredentialLines(FileSnapshot snapshot, StoredRelease current, Bytes content) {
+        if (snapshot.format() != Format.TEXT || !hasSecrets(current)) return content;
+        Document next = Document.storedOrBinary(snapshot.file().file(), Format.TEXT, content, NodeLimits.parsing());
+        Set<String> secret = SecretKeyIndex.listFields(snapshot.parse(current));
+        Set<NamedValue> lines = Credentials.find(next);
+        lines.removeIf(each -> !secret.contains(each.field()));
+        return lines.isEmpty() ? content : Credentials.mark(next, lines);
     }
 
     /** Returns the releases that instances have in place of a new content, the current one first. A new overlay replaces its default file. */

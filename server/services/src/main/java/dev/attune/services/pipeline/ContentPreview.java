@@ -80,6 +80,6 @@ final class ContentPreview {
     }
 
     private static List<KeyDiff.Entry> mask(List<KeyDiff.Entry> keys) {
-        return keys.stream().map(each -> each.mapValues(Secrets::mask)).toList();
+        return keys.stream().map(Secrets::maskValues).toList();
     }
 }

@@ -42,6 +42,12 @@ public final class EditResolver {
         }
     }
 
+    /** Returns the current content of a file with its evident credentials encrypted. */
+    public Bytes encryptCredentials(Coordinate file) {
+        return transactions.run(view ->
+                admitter.parser.encryptCredentials(admitter.read(view, file)).bytes());
+    }
+
     /** Encrypts the plaintext that a promotion brings for the secret keys of its target. */
     public Document encryptPromoted(Coordinate file, Format format, Bytes content, SecretOptions options) {
         return transactions.read(

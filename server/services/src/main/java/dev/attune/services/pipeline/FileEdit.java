@@ -117,8 +117,8 @@ public sealed interface FileEdit {
     /** Sets or removes keys of the current content. A secret stays secret, and order and comments stay. */
     record EditKeys(Coordinate file, long base, List<KeyEdit> keys) implements FileEdit {}
 
-    /** Encrypts the secrets of the current content again, with the node's first key. */
-    record Reencrypt(Coordinate file) implements FileEdit {}
+    /** Encrypts the secrets of the current content again, with the node's first key; with {@code credentials}, its plaintext credentials instead. */
+    record Reencrypt(Coordinate file, boolean credentials) implements FileEdit {}
 
     /** Makes a new release from an earlier one; see {@link dev.attune.services.undo}. */
     record RollBack(Coordinate file, long base, long release, RollbackIntent intent) implements FileEdit {

@@ -1,5 +1,6 @@
 package dev.attune.services.policies;
 
+import dev.attune.access.Principal;
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.services.keyspace.ReadLevel;
@@ -16,6 +17,11 @@ public interface InstanceReader {
 
     /** Returns the applications whose instances were refused because of their token, a few seconds ago. Does not block. */
     default List<String> listRefused(String environment) {
+        return List.of();
+    }
+
+    /** Returns the anonymous tokens of this node's compatibility APIs that serve the secrets of an environment. */
+    default List<Principal> listAnonymous(String environment) {
         return List.of();
     }
 }

@@ -24,6 +24,7 @@ import dev.attune.services.pipeline.BatchQueries;
 import dev.attune.services.pipeline.CheckResult;
 import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.DryRuns;
+import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.MissedVersion;
 import dev.attune.services.pipeline.PublishResult;
@@ -184,23 +185,34 @@ public final class PublishService {
                 .ifPresent(RequestWarnings::addNote);
     }
 
-    /** Encrypts the secrets of an application again with the node's first key, in the files that the caller administers. Returns the new releases. */
+    /**
+     * Encrypts the secrets of an application again with the node's first key, in the files that the caller administers. Returns the new releases.
+     *
+     * @param credentials whether to encrypt the plaintext credentials instead
+     */
     public Map<Coordinate, Long> rotate(
-            Principal caller, String environment, String application, WriteOptions options) {
+            Principal caller, String environment, String application, boolean credentials, WriteOptions options) {
         Map<Coordinate, Long> made = new LinkedHashMap<>();
         for (FileListing.Entry each : listAdministered(caller, environment, application)) {
-            PublishResult result = write(caller, new FileEdit.Reencrypt(each.file()), options);
+            PublishResult result = write(caller, new FileEdit.Reencrypt(each.file(), credentials), options);
             if (result.created()) made.put(each.file(), result.release().number());
         }
         return made;
     }
 
     /** Passes what {@link #rotate} would release to {@code sink}, one file at a time, and writes nothing. */
-    public void planRotation(Principal caller, String environment, String application, Consumer<ReencryptedFile> sink) {
+    public void planRotation(
+            Principal caller,
+            String environment,
+            String application,
+            boolean credentials,
+            Consumer<ReencryptedFile> sink) {
         for (FileListing.Entry each : listAdministered(caller, environment, application)) {
             Release current = files.read(caller, each.file(), each.pointer().stable(), ReadLevel.STALE)
                     .release();
-            Bytes content = secrets.reencrypt(each.file(), current.text());
+            Bytes content = credentials
+                    ? new EditResolver(pipeline).encryptCredentials(each.file())
+                    : secrets.reencrypt(each.file(), current.text());
             if (!content.equals(current.text()))
                 sink.accept(new ReencryptedFile(each.file(), current.number(), content));
         }

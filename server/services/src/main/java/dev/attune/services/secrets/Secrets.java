@@ -4,6 +4,8 @@ import static dev.attune.config.format.SecretSyntax.ENCRYPTED;
 import static dev.attune.config.format.SecretSyntax.ENCRYPTED_START;
 
 import dev.attune.access.FilePermissions;
+import dev.attune.config.diff.KeyDiff;
+import dev.attune.config.edit.CredentialRule;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
@@ -84,6 +86,16 @@ public final class Secrets {
     /** Returns the value with a mask in place of each encrypted value. */
     public static String mask(String value) {
         return replace(value, encrypted -> SecretSyntax.MASK);
+    }
+
+    /** Returns the value of a key with masks in place of its secrets, or of all of it if it is an evident credential. */
+    public static String mask(String key, String value) {
+        return CredentialRule.matches(key, value) ? SecretSyntax.MASK : mask(value);
+    }
+
+    /** Returns a changed key with both values as {@link #mask(String, String)} shows them. */
+    public static KeyDiff.Entry maskValues(KeyDiff.Entry entry) {
+        return entry.mapValues(value -> mask(entry.key(), value));
     }
 
     /**

@@ -328,8 +328,8 @@ final class ServicesTest {
                 .drop(by, FILE, "canary", WHY));
         matrix.row("CanaryService.release/5", Set.of(Verb.RELEASE), by -> files.canaries()
                 .release(by, FILE, "canary", false, WHY));
-        matrix.row("PublishService.planRotation/4", Set.of(Verb.ADMIN), ServiceMatrix.run(by -> files.publisher()
-                .planRotation(by, "prod", "orders", each -> {})));
+        matrix.row("PublishService.planRotation/5", Set.of(Verb.ADMIN), ServiceMatrix.run(by -> files.publisher()
+                .planRotation(by, "prod", "orders", false, each -> {})));
         Release stored = new Release(1, ReleaseKind.NORMAL, "ada", "", 0, 0, 0, "0".repeat(64), "0".repeat(32), TEXT);
         matrix.row("PublishService.planRollback/3", Set.of(Verb.ROLLBACK), by -> files.publisher()
                 .planRollback(by, FILE, 1));
@@ -346,8 +346,8 @@ final class ServicesTest {
                         FILE,
                         new FileView(stored, Format.YAML, new Pointer(1, 1, stored.sha256(), "a", 0, 0), 1),
                         ""));
-        matrix.row("PublishService.rotate/4", Set.of(Verb.ADMIN), by -> files.publisher()
-                .rotate(by, "prod", "orders", WHY));
+        matrix.row("PublishService.rotate/5", Set.of(Verb.ADMIN), by -> files.publisher()
+                .rotate(by, "prod", "orders", false, WHY));
         matrix.row("FileService.nextFormat/2", Set.of(Verb.READ), by -> files.reader()
                 .nextFormat(by, FILE));
         matrix.row("FileService.listPublic/3", Permission.KNOWN, by -> files.reader()
@@ -437,7 +437,7 @@ final class ServicesTest {
         GroupService groups = tokens.groups();
         AccessKeys keys = new AccessKeys(new KeyspaceClient(store), Secrets.none(), tokens);
         var made = new TokenService.Created("", TokenService.record(TOKEN, "ci", Role.READER, 0, 0));
-        matrix.row("AccessKeys.keep/3", admin, by -> keys.keep(by, "orders", () -> made));
+        matrix.row("AccessKeys.keep/4", admin, by -> keys.keep(by, "prod", "orders", () -> made));
         matrix.row(
                 "TokenService.create/5",
                 admin,

@@ -9,6 +9,8 @@ import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
+import dev.attune.config.edit.CredentialRule;
+import dev.attune.config.edit.NamedValue;
 import dev.attune.config.edit.SecretComparison;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
@@ -346,7 +348,8 @@ final class FilePreparer {
                     : result.apply(DriftState.SAME, current);
         }
         Document encrypted = resolved.encrypted;
-        if (encrypted != null) stored.current.ifPresent(release -> requireSecretsKept(desired, release, encrypted));
+        if (encrypted != null)
+            stored.current.ifPresent(release -> requireSecretsKept(desired, stored, release, encrypted));
         PreparedFile changed = result.apply(
                 base == 0 ? DriftState.NEW : DriftState.CHANGED, isOnlyValidated(desired) ? resolved.content : rest);
         return changed.with(findEffects(changed, format, resolved.transfer));
@@ -419,15 +422,26 @@ final class FilePreparer {
     }
 
     /** The server may hold the only copy of a secret, and a source that has never had it would delete it with any change. A file without an origin is only being validated. */
-    private void requireSecretsKept(DesiredFile desired, StoredRelease current, Document next) {
+    private void requireSecretsKept(DesiredFile desired, Stored stored, StoredRelease current, Document next) {
         if (desired.origin() == null
                 || !SecretSyntax.mayHaveEncrypted(current.release().text())) return;
-        for (String key : new SecretComparison(current.parse(next.file(), NodeLimits.parsing()), next).findMissing())
-            if (!ApiValues.orEmpty(desired.deleteSecrets()).contains(key))
+        Document before = current.parse(next.file(), NodeLimits.parsing());
+        for (String key : new SecretComparison(before, next).findMissing())
+            if (!ApiValues.orEmpty(desired.deleteSecrets()).contains(key) && !isCredentialOfSource(stored, before, key))
                 throw new AttuneException(
                         ErrorCode.FAILED_PRECONDITION,
                         "The source lacks the secret " + key + " (expected: the key with the value " + SecretSyntax.MARK
                                 + " to keep it, or attune apply --delete-secret " + key + ")");
+    }
+
+    /** Returns whether the source itself has supplied the value of a key as an evident credential. */
+    private boolean isCredentialOfSource(Stored stored, Document current, String name) {
+        return NamedValue.list(current).stream()
+                .filter(each -> each.isSecret() && (name + " (").startsWith(each.key() + " ("))
+                .map(each -> stored.managed.secrets().contains(ManagedFile.fingerprint(each.value()))
+                        && CredentialRule.matches(each.key(), secrets.reveal(stored.file, each.value(), null)))
+                .reduce(Boolean::logicalAnd)
+                .orElse(false);
     }
 
     private Optional<StoredRelease> readRelease(Coordinate file, long number) {

@@ -9,8 +9,10 @@ import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.SettingsEdit;
+import dev.attune.config.edit.Credentials;
 import dev.attune.config.edit.ForeignCiphers;
 import dev.attune.config.edit.NamedSecrets;
+import dev.attune.config.edit.NamedValue;
 import dev.attune.config.edit.SecretComparison;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
@@ -198,7 +200,7 @@ record PreparedFile(
                                 + " -f -")
                         .map(WarningCode.SECRET_EMPTY::with);
             else if (state != DriftState.DELETED && SecretSyntax.mayHaveEncrypted(current))
-                warning = new SecretComparison(parse(current), parse(given))
+                warning = new SecretComparison(parse(current), markCredentials(parse(given)))
                         .findPlaintext().stream()
                                 .findFirst()
                                 .map(key -> "the source has the secret " + key
@@ -242,6 +244,12 @@ record PreparedFile(
         return keys;
     }
 
+    /** A source need not mark what is encrypted anyway. */
+    private static Document markCredentials(Document given) {
+        Set<NamedValue> credentials = Credentials.find(given);
+        return credentials.isEmpty() ? given : given.withContent(Credentials.mark(given, credentials));
+    }
+
     private Document parse(Bytes version) {
         return Document.stored(file.file(), settings.formatOf(file.file()), version, NodeLimits.parsing());
     }
@@ -266,10 +274,16 @@ record PreparedFile(
                     warning,
                     others,
                     null);
-        String before = TextFile.shown(current);
+        Credentials.Masked shown = Credentials.mask(
+                file.file(),
+                settings.formatOf(file.file()),
+                TextFile.shown(current),
+                TextFile.shown(content),
+                NodeLimits.parsing());
+        String before = shown.before();
         Set<String> unchanged = Set.copyOf(Secrets.tokens(before));
         String after = SecretSyntax.ENCRYPTED
-                .matcher(TextFile.shown(content))
+                .matcher(shown.after())
                 .replaceAll(match -> SecretSyntax.MASK + (unchanged.contains(match.group()) ? "" : " (new secret)"));
         return new FileDrift(
                 desired.path(),

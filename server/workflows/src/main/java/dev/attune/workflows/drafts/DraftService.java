@@ -99,8 +99,8 @@ public final class DraftService {
                         .orElse(Map.of())));
         keys.addAll(
                 KeyDiff.betweenProfiles(file.file(), format, before.release().text(), content, NodeLimits.parsing()));
-        return new DraftDiffResponse(FileJson.changedKeys(
-                keys.stream().map(each -> each.mapValues(Secrets::mask)).toList()));
+        return new DraftDiffResponse(
+                FileJson.changedKeys(keys.stream().map(Secrets::maskValues).toList()));
     }
 
     /** Replaces or removes whole members of JSON content. */

@@ -71,14 +71,16 @@ final class EditComparison {
     /** A value that becomes a secret is masked on both sides, because it may be the same. */
     private static DiffResponse.Key show(KeyDiff.Entry entry) {
         boolean secret = entry.after() != null && entry.after().contains(SecretSyntax.ENCRYPTED_START);
-        KeyDiff.Entry shown = entry.mapValues(
-                value -> secret && !value.contains(SecretSyntax.ENCRYPTED_START) ? SecretSyntax.MASK : mask(value));
+        KeyDiff.Entry shown = entry.mapValues(value ->
+                secret && !value.contains(SecretSyntax.ENCRYPTED_START) ? SecretSyntax.MASK : mask(entry.key(), value));
         return new DiffResponse.Key(
                 Excerpts.truncate(shown.key(), TEXT_LENGTH_MAX), shown.before(), shown.after(), shown.profile());
     }
 
-    private static String mask(String value) {
-        return SecretSyntax.hasUnset(value) ? "(not set)" : Excerpts.truncate(Secrets.mask(value), TEXT_LENGTH_MAX);
+    private static String mask(String key, String value) {
+        return SecretSyntax.hasUnset(value)
+                ? "(not set)"
+                : Excerpts.truncate(Secrets.mask(key, value), TEXT_LENGTH_MAX);
     }
 
     /** Returns the changed keys; empty if they are not known. */

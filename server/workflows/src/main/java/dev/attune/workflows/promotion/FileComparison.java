@@ -170,15 +170,15 @@ final class FileComparison {
                         each.key(),
                         each.profile(),
                         each.kind().word(),
-                        mask(each.source()),
-                        mask(each.target()),
+                        mask(each.key(), each.source()),
+                        mask(each.key(), each.target()),
                         isSecret(each.source()) || isSecret(each.target()),
                         environmentKeys.matchesAnySpelling(each.key())))
                 .toList();
     }
 
-    private static @Nullable String mask(KeyOutline.@Nullable Entry entry) {
-        return entry == null ? null : Secrets.mask(entry.value().isEmpty() ? entry.literal() : entry.value());
+    private static @Nullable String mask(String key, KeyOutline.@Nullable Entry entry) {
+        return entry == null ? null : Secrets.mask(key, entry.value().isEmpty() ? entry.literal() : entry.value());
     }
 
     private static boolean isSecret(KeyOutline.@Nullable Entry entry) {
@@ -187,7 +187,12 @@ final class FileComparison {
 
     private List<String> listChangedLines() {
         if (promotion != null || from == null) return List.of();
-        return ReleaseDiff.compareLines(to == null ? "" : Secrets.mask(to.text()), Secrets.mask(from.text())).stream()
+        return ReleaseDiff.compareLines(
+                        from.file(),
+                        from.format(),
+                        to == null ? "" : Secrets.mask(to.text()),
+                        Secrets.mask(from.text()))
+                .stream()
                 .filter(line -> line.kind() != LineDiff.Kind.SAME)
                 .map(line -> (line.kind() == LineDiff.Kind.ADDED ? "+" : "-") + line.text())
                 .toList();

@@ -273,8 +273,7 @@ public final class TimelineService {
             full |= !fits || comparedBytes >= COMPARED_BYTES;
             if (!fits && mayEndBefore(entry)) return;
             if (!fits) overdraw();
-            done.add(entry.withKeys(
-                    keys.stream().map(key -> key.mapValues(Secrets::mask)).toList()));
+            done.add(entry.withKeys(keys.stream().map(Secrets::maskValues).toList()));
         }
 
         /** Reserves memory beyond the limit for an entry that the page must include. */

@@ -73,10 +73,10 @@ public final class TokenCommands {
 
         @Option(
                 names = "--apollo-key",
-                paramLabel = "APP",
+                paramLabel = "[ENV/]APP",
                 description =
-                        "Create an access key that Apollo clients of this application sign requests with. Without"
-                                + " --role, the clients may read the application's files and secret values in every environment.")
+                        "Create an access key that Apollo clients of this application sign requests with, in one environment"
+                                + " (default: prod). Without --role, they may read the application's files and secret values.")
         @Nullable String apolloKey;
 
         @Option(names = "--days", paramLabel = "N", description = "The token expires after N days (default: never).")
@@ -92,8 +92,10 @@ public final class TokenCommands {
         public Integer call() throws IOException {
             if (apolloKey == null && name == null)
                 throw new IllegalArgumentException("NAME: missing (expected: who or what the token is for)");
-            String called = name == null ? "apollo-" + apolloKey : name;
-            if (apolloKey != null && options.role == null) options.grants.add("*/" + apolloKey + "/*:read,read-secret");
+            String called = name == null ? "apollo-" + String.valueOf(apolloKey).replace('/', '-') : name;
+            if (apolloKey != null && options.role == null)
+                options.grants.add((apolloKey.contains("/") ? "" : TokenRequest.APOLLO_ENVIRONMENT + "/") + apolloKey
+                        + "/*:read,read-secret");
             AccessRequest access = options.toRequest();
             var body = new TokenRequest(
                     called,

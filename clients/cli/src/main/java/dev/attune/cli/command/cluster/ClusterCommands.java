@@ -296,6 +296,9 @@ public final class ClusterCommands {
             if (revision > 0) saved.put("revision", revision);
             String text = "saved " + bytes + " bytes to " + file + (revision > 0 ? " at revision " + revision : "");
             context.answer(saved, () -> text);
+            context.terminal()
+                    .say(
+                            "To restore its secrets, you also need the file secret-keys from a node's data directory. Keep a copy apart from the backup.");
             return 0;
         }
 
@@ -381,6 +384,15 @@ public final class ClusterCommands {
                         "Send no notifications and release no scheduled changes until attune cluster accept-restore.")
         boolean hold;
 
+        @Option(
+                names = "--restore-keys",
+                paramLabel = "FILE",
+                description = "The file secret-keys of the backup's cluster. A backup with secrets needs it.")
+        @Nullable Path keyFile;
+
+        @Option(names = "--restore-without-keys", description = "Restore even secrets that cannot be decrypted.")
+        boolean withoutKeys;
+
         @Override
         public Integer call() {
             ToolProvider tool = serverTool("attune-restore");
@@ -394,6 +406,9 @@ public final class ClusterCommands {
                     consensus));
             if (!peers.isEmpty()) arguments.addAll(List.of("--peers", peers));
             if (hold) arguments.add("--restore-hold");
+            if (keyFile != null)
+                arguments.add("--restore-keys=" + context.workingDirectory().resolve(keyFile));
+            if (withoutKeys) arguments.add("--restore-without-keys");
             return tool.run(context.terminal().out(), context.terminal().err(), arguments.toArray(String[]::new));
         }
     }

@@ -63,14 +63,14 @@ public final class DiffCommand extends BaseCommand {
             if (to != null) throw new IllegalArgumentException("--to and --file cannot be used together");
             FileApi.Content old = api.content(file, from);
             byte[] text = InputReader.read(local, context.terminal(), context.workingDirectory());
-            difference =
-                    UnifiedDiff.of(name + " release " + old.release(), textOf(old), local, InputReader.describe(text));
+            difference = UnifiedDiff.ofFile(
+                    file.file(), name + " release " + old.release(), textOf(old), local, InputReader.describe(text));
         } else {
             FileApi.Content newer = api.content(file, to);
             long older = from != null ? from : newer.release() - 1;
             String old = older == 0 ? "" : textOf(api.content(file, older));
-            difference = UnifiedDiff.of(
-                    name + " release " + older, old, name + " release " + newer.release(), textOf(newer));
+            difference = UnifiedDiff.ofFile(
+                    file.file(), name + " release " + older, old, name + " release " + newer.release(), textOf(newer));
         }
         context.answer(
                 CliJson.object().put("different", !difference.isEmpty()).put("diff", difference), () -> difference);

@@ -2,19 +2,23 @@ package dev.attune.cli.command.kv;
 
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.command.support.BaseCommand;
+import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.SubscriptionOptions;
 import dev.attune.cli.process.TerminationSignal;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.client.kv.BlockingKv;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Release;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
+import dev.attune.model.text.TextFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -22,13 +26,14 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Syncs a file, including its rollbacks, to a raw key for clients that read only raw keys. */
 @Command(
         description = {
             "Sync a file's content to a raw key, for clients of etcd and Consul.",
-            "Runs until it is stopped. Secret values stay encrypted. Deleting the file also deletes the raw key."
+            "Runs until it is stopped. A file with secrets needs --reveal. Deleting the file also deletes the raw key."
         })
 final class KvFollowCommand extends BaseCommand {
     private static final long CHECK_SECONDS = 5;
@@ -38,6 +43,12 @@ final class KvFollowCommand extends BaseCommand {
 
     @Parameters(index = "1", paramLabel = "KEY", description = "The key, for example config/orders/data.")
     String key = "";
+
+    @Option(names = "--reveal", description = "Copy secrets in plaintext, for everybody who may read the raw key.")
+    boolean reveal;
+
+    private Bytes encrypted = Bytes.EMPTY;
+    private Bytes revealed = Bytes.EMPTY;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -87,9 +98,23 @@ final class KvFollowCommand extends BaseCommand {
                 .succeeded()) context.terminal().say((text.isPresent() ? "wrote " : "deleted ") + key);
     }
 
-    private static Optional<Bytes> released(AttuneClient client, Coordinate file) {
+    /** A reader of the raw key would take a ciphertext for the value. */
+    private Optional<Bytes> released(AttuneClient client, Coordinate file) {
         try {
-            return Optional.of(client.files().read(file).join().release().text());
+            Release release = client.files().read(file).join().release();
+            if (SecretSyntax.findEncrypted(TextFile.shown(release.text())).isEmpty())
+                return Optional.of(release.text());
+            if (!reveal)
+                throw new IllegalArgumentException(file + " has secrets, so " + key
+                        + " stays as it is (expected: --reveal, to copy them in plaintext)");
+            // Each request for the plaintext is audited.
+            if (!release.text().equals(encrypted)) {
+                revealed = Bytes.wrap(new FileApi(context.client())
+                        .reveal(file, release.number())
+                        .bytes());
+                encrypted = release.text();
+            }
+            return Optional.of(revealed);
         } catch (CompletionException e) {
             if (!(e.getCause() instanceof AttuneException known)) throw e;
             if (known.code() == ErrorCode.NOT_FOUND) return Optional.empty();

@@ -156,7 +156,8 @@ public final class ChangeCommands {
 
         @Option(
                 names = "--plaintext",
-                description = "With --put: store a value without {secret} in plaintext, even if it replaces a secret.")
+                description =
+                        "With --put: store a value without {secret} in plaintext, even if it is a credential or replaces a secret.")
         boolean plaintext;
 
         @Option(names = "--submit", description = "Also submit the change request for approval.")
@@ -352,7 +353,7 @@ public final class ChangeCommands {
                             .map(line -> (edit.canary() == null ? "setting of " : "") + name + ": " + SafeText.of(line)
                                     + "\n")
                             .collect(Collectors.joining())
-                    + UnifiedDiff.of(name + " release " + base, old, name, orEmpty(edit.text()));
+                    + UnifiedDiff.ofFile(file.file(), name + " release " + base, old, name, orEmpty(edit.text()));
         }
     }
 

@@ -8,7 +8,8 @@ import picocli.CommandLine.Option;
 public final class ExemptionOptions {
     @Option(
             names = "--plaintext",
-            description = "Store a value without {secret} in plaintext, even if it replaces a secret.")
+            description =
+                    "Store a value without {secret} in plaintext, even if it is a credential or replaces a secret.")
     private boolean plaintext;
 
     @Mixin

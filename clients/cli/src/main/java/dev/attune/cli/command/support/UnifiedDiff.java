@@ -1,5 +1,8 @@
 package dev.attune.cli.command.support;
 
+import dev.attune.config.edit.Credentials;
+import dev.attune.config.format.Format;
+import dev.attune.config.format.ParseLimits;
 import dev.attune.model.diff.LineDiff;
 import dev.attune.model.diff.LineDiff.Kind;
 import java.util.List;
@@ -25,6 +28,12 @@ public final class UnifiedDiff {
         var diff = new UnifiedDiff(LineDiff.between(oldText, newText));
         diff.hunks();
         return head + diff.text;
+    }
+
+    /** Works like {@link #of} for two contents of a file, whose credentials it masks. */
+    public static String ofFile(String file, String oldName, String oldText, String newName, String newText) {
+        Credentials.Masked masked = Credentials.mask(file, Format.of(file), oldText, newText, ParseLimits.DEFAULT);
+        return of(oldName, masked.before(), newName, masked.after());
     }
 
     private void hunks() {

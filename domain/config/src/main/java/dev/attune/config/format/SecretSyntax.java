@@ -2,6 +2,7 @@ package dev.attune.config.format;
 
 import dev.attune.model.Bytes;
 import dev.attune.model.config.MaskedSecrets;
+import dev.attune.model.text.TextFile;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -36,6 +37,11 @@ public final class SecretSyntax {
                         .matcher(text)
                         .results()
                         .anyMatch(each -> each.group(3).length() == EMPTY_CIPHERTEXT_LENGTH);
+    }
+
+    /** Works like {@link #hasUnset(String)}, and decodes only a content with secrets. */
+    public static boolean hasUnset(Bytes content) {
+        return mayHaveEncrypted(content) && hasUnset(TextFile.shown(content));
     }
 
     /** Returns whether a value is plaintext that can be encrypted: it is not empty, and has no placeholder or template expression. */

@@ -1,6 +1,7 @@
 package dev.attune.config.release;
 
 import dev.attune.config.diff.KeyDiff;
+import dev.attune.config.edit.WithheldSecrets;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param declaredFormat null if the suffix of the name selects the format
  * @param emergency whether it bypassed approvals and freeze windows
  * @param tuned null if an earlier version wrote it without them
+ * @param withholds whether it has a secret without a value that programs do not get. The releases of earlier versions deliver it empty
  */
 public record StoredRelease(
         Release release,
@@ -49,7 +51,8 @@ public record StoredRelease(
         @Nullable Format declaredFormat,
         boolean emergency,
         LayerFacts layer,
-        @Nullable TunedValues tuned) {
+        @Nullable TunedValues tuned,
+        boolean withholds) {
     // These flags follow the bindings. The first format has none.
     private static final int PLACEHOLDERS_LEFT = 1;
     private static final int GRAY = 2;
@@ -57,11 +60,35 @@ public record StoredRelease(
     private static final int EMERGENCY = 8;
     private static final int LAYER_FOLLOWS = 16;
     private static final int TUNED_FOLLOW = 32;
+    private static final int WITHHOLDS = 64;
 
     public StoredRelease {
         bindings = bindings.isEmpty()
                 ? Collections.emptyMap()
                 : Collections.unmodifiableMap(new LinkedHashMap<>(bindings));
+    }
+
+    /** Creates a new release. */
+    public StoredRelease(
+            Release release,
+            Map<String, String> bindings,
+            boolean fixed,
+            boolean gray,
+            @Nullable Format declaredFormat,
+            boolean emergency,
+            LayerFacts layer,
+            @Nullable TunedValues tuned) {
+        this(
+                release,
+                bindings,
+                fixed,
+                gray,
+                declaredFormat,
+                emergency,
+                layer,
+                tuned,
+                SecretSyntax.hasUnset(release.text())
+                        || bindings.values().stream().anyMatch(SecretSyntax::hasUnset));
     }
 
     /** Creates a release for all instances. */
@@ -89,6 +116,13 @@ public record StoredRelease(
                 Digests.md5(text),
                 text);
         return new StoredRelease(edited, bindings, fixed, gray, declaredFormat, emergency, layer, tuned);
+    }
+
+    /** Returns the release as programs get it. Fails as {@link WithheldSecrets#remove} does. */
+    public StoredRelease toDelivered(String file, ParseLimits limits) {
+        if (!withholds) return this;
+        Document content = parse(file, limits);
+        return withText(WithheldSecrets.remove(content, pieces(content.values(), limits)));
     }
 
     /** Returns a copy whose references have other values. */
@@ -194,7 +228,8 @@ public record StoredRelease(
                 | (declaredFormat == null ? 0 : FORMAT_FOLLOWS)
                 | (emergency ? EMERGENCY : 0)
                 | (gray ? LAYER_FOLLOWS : 0)
-                | (tuned == null ? 0 : TUNED_FOLLOW);
+                | (tuned == null ? 0 : TUNED_FOLLOW)
+                | (withholds ? WITHHOLDS : 0);
         if (!bindings.isEmpty() || marks != 0) {
             out.varint(bindings.size());
             bindings.forEach((name, value) -> out.text(name).text(value));
@@ -223,7 +258,8 @@ public record StoredRelease(
                 (marks & FORMAT_FOLLOWS) == 0 ? null : Format.parse(in.text()),
                 (marks & EMERGENCY) != 0,
                 readLayer(in, marks, release),
-                (marks & TUNED_FOLLOW) == 0 ? null : TunedValues.read(in));
+                (marks & TUNED_FOLLOW) == 0 ? null : TunedValues.read(in),
+                (marks & WITHHOLDS) != 0);
     }
 
     private static LayerFacts readLayer(Decoder in, int marks, Release release) {

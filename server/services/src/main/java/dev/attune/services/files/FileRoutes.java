@@ -140,11 +140,7 @@ public final class FileRoutes implements Routes {
                 ? FileJson.view(
                         file,
                         view,
-                        files.keys(
-                                request.principal(),
-                                file,
-                                view.format(),
-                                view.release().text()),
+                        files.keys(request.principal(), file, view),
                         request.principal().rights())
                 : FileJson.maskedView(file, view);
         return Reply.json(200, json);

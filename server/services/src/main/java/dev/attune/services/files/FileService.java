@@ -5,6 +5,7 @@ import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.StoredRejection;
 import dev.attune.config.release.FileKeys;
@@ -112,7 +113,8 @@ public final class FileService {
         Found found = pointer(file, level);
         Pointer pointer = found.pointer.filter(p -> !p.isDeleted()).orElseThrow(() -> FilePlanner.notFound(file));
         StoredRelease stored = stored(file, pointer.stable(), found.revision);
-        return new FileView(stored.release(), stored.formatOf(file.file()), pointer, found.revision);
+        return new FileView(
+                stored.release(), stored.formatOf(file.file()), pointer, found.revision, stored.withholds());
     }
 
     /** Returns the number of merged copies that follow a release, and were made by the same write. */
@@ -144,7 +146,18 @@ public final class FileService {
         Found found = pointer(file, level);
         Pointer pointer = found.pointer.orElseThrow(() -> FilePlanner.notFound(file));
         StoredRelease stored = stored(file, number, found.revision);
-        return new FileView(stored.release(), stored.formatOf(file.file()), pointer, found.revision);
+        return new FileView(
+                stored.release(), stored.formatOf(file.file()), pointer, found.revision, stored.withholds());
+    }
+
+    /** Returns the keys of a release as {@link #keys(Principal, Coordinate, Format, Bytes)} does, without those that are withheld. */
+    public Optional<Map<String, String>> keys(Principal caller, Coordinate file, FileView view) {
+        Bytes text = view.release().text();
+        return keys(
+                caller,
+                file,
+                view.format(),
+                view.withholds() && view.keys(file.file()).isPresent() ? view.toDelivered(file.file()) : text);
     }
 
     /**
@@ -174,7 +187,7 @@ public final class FileService {
     public Bytes reveal(Principal caller, Coordinate file, FileView view, String key) {
         caller.require(file, Verb.READ_SECRET);
         Bytes plaintext = key.isEmpty()
-                ? secrets.revealContent(file, view.format(), view.release().text(), caller.rights())
+                ? secrets.revealContent(file, view.format(), view.toDelivered(file.file()), caller.rights())
                 : Bytes.utf8(secrets.reveal(file, valueOf(file, view, key), caller.rights()));
         SecretRead read = new SecretRead(file, view.release().number(), key.isEmpty() ? List.of() : List.of(key));
         secretReads.record(caller, read);
@@ -182,9 +195,12 @@ public final class FileService {
     }
 
     private static String valueOf(Coordinate file, FileView view, String key) {
-        return view.keys(file.file())
+        String value = view.keys(file.file())
                 .map(keys -> keys.get(key))
                 .orElseThrow(() -> new AttuneException(ErrorCode.NOT_FOUND, file + " has no such key."));
+        if (view.withholds() && SecretSyntax.hasUnset(value))
+            throw new AttuneException(ErrorCode.NOT_FOUND, Secrets.describeWithheld(List.of(key)));
+        return value;
     }
 
     /**

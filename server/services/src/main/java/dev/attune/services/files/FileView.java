@@ -1,11 +1,18 @@
 package dev.attune.services.files;
 
+import dev.attune.config.edit.WithheldSecrets;
+import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.release.Pointer;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.PackedKeys;
 import dev.attune.model.config.Release;
 import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.secrets.Secrets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,8 +21,17 @@ import java.util.Optional;
  *
  * @param pointer the file's pointer, which names its current release
  * @param revision the store's revision of the read
+ * @param withholds whether programs do not get its secrets that have no value
  */
-public record FileView(Release release, Format format, Pointer pointer, long revision) {
+public record FileView(Release release, Format format, Pointer pointer, long revision, boolean withholds) {
+    /** Returns the content without the secrets that programs do not get. */
+    Bytes toDelivered(String file) {
+        if (!withholds) return release.text();
+        if (WithheldSecrets.isWholeFile(release.text()))
+            throw new AttuneException(ErrorCode.NOT_FOUND, Secrets.describeWithheld(List.of(file)));
+        return WithheldSecrets.remove(Document.stored(file, format, release.text(), NodeLimits.parsing()), Map.of());
+    }
+
     public boolean isCurrent() {
         return pointer.stable() == release.number();
     }

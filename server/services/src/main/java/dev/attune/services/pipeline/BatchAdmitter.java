@@ -49,7 +49,7 @@ final class BatchAdmitter {
         this.rollouts = new RunningRollouts(rolloutIndex);
         this.rules = new RuleChecker(store, policies, checker.schemas(), audit);
         this.effects = new WriteEffects(store, declared, new PinnedValues(store, audit::millis), instances);
-        this.checks = new WriteChecks(store, rules, effects);
+        this.checks = new WriteChecks(store, rules, effects, secrets);
         this.merging = new VersionMerger.Parts(checker, validator, rollouts);
         this.gate = new ReleaseGate(new RolloutRules(secrets, policies), audit);
     }

@@ -1,7 +1,9 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.config.edit.WithheldSecrets;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.AuthorPermissions;
 import dev.attune.config.release.FilePlan;
@@ -36,6 +38,7 @@ import dev.attune.services.undo.RollbackHistory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -116,6 +119,7 @@ final class EditValidator {
         TxnAttachments checked = noteFormatChange(
                         snapshot, document.format(), content.sha256(), checker.check(snapshot, document, pending))
                 .withAll(SecretKeyIndex.plan(snapshot.view(), snapshot.file(), document));
+        requireWithholding(snapshot, document);
         if (author != null)
             CopiedSecrets.find(author, snapshot.file(), document, snapshot::readCurrentContent)
                     .ifPresent(copied -> {
@@ -153,6 +157,22 @@ final class EditValidator {
             FilePlan plan = PLANNER.publish(snapshot.file(), snapshot.pointer(), content, bound, metadata);
             return current ? new FilePlan.Unchanged(snapshot.current()) : plan;
         });
+    }
+
+    /** Fails unless every node can deliver a content without its secrets that have no value. */
+    private void requireWithholding(FileSnapshot snapshot, Document content) {
+        if (!SecretSyntax.hasUnset(content.bytes())) return;
+        if (!SecretSyntax.hasUnset(snapshot.readCurrentContent()))
+            store.requireCurrentFormat("A secret without a value");
+        try {
+            WithheldSecrets.remove(content, Map.of());
+        } catch (AttuneException e) {
+            if (e.code() != ErrorCode.FAILED_PRECONDITION) throw e;
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "A secret has no value, and cannot be withheld from programs: " + e.getMessage(),
+                    e);
+        }
     }
 
     /** Returns whether the current release has this content, and the same values for its references. */

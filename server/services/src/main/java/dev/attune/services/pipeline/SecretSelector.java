@@ -2,6 +2,7 @@ package dev.attune.services.pipeline;
 
 import dev.attune.config.edit.ForeignCiphers;
 import dev.attune.config.edit.NamedValue;
+import dev.attune.config.edit.SecretCopies;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.StoredRelease;
@@ -25,8 +26,6 @@ import java.util.stream.Collectors;
  * spelling, file, overlay or profile. A value that the file already has in plaintext stays as it is. Not thread-safe; blocks.
  */
 final class SecretSelector {
-    // Shorter values are often equal by chance.
-    private static final int COPY_BYTES_MIN = 6;
 
     private final Secrets secrets;
     private final FileSnapshot snapshot;
@@ -184,8 +183,9 @@ final class SecretSelector {
                 .filter(SecretSelector::hasSecrets)
                 .ifPresent(earlier -> stored.addAll(NamedValue.list(snapshot.parse(earlier))));
         Set<Integer> sizes = changed.stream()
-                .map(each -> SecretSyntax.measure(each.value()))
-                .filter(size -> size >= COPY_BYTES_MIN)
+                .map(NamedValue::value)
+                .filter(SecretCopies::isDistinctive)
+                .map(SecretSyntax::measure)
                 .collect(Collectors.toSet());
         Set<String> values = stored.stream()
                 .filter(each -> each.isSecret() && sizes.contains(SecretSyntax.measure(each.value())))
@@ -193,7 +193,7 @@ final class SecretSelector {
                 .collect(Collectors.toCollection(HashSet::new));
         // Such a value is public already, as is a user name that equals its password.
         before.forEach(each -> values.remove(each.value()));
-        return each -> values.contains(each.value());
+        return each -> SecretCopies.isDistinctive(each.value()) && values.contains(each.value());
     }
 
     /** A secret that this node cannot decrypt equals no value. */

@@ -10,6 +10,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.rules.RuleChecker;
+import dev.attune.services.secrets.Secrets;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,12 +28,13 @@ public final class WriteChecks {
         void run(StoreView view, T write);
     }
 
-    WriteChecks(KeyspaceClient store, RuleChecker rules, WriteEffects effects) {
+    WriteChecks(KeyspaceClient store, RuleChecker rules, WriteEffects effects, Secrets secrets) {
         this.transactions = new Transactions(store);
         this.effects = effects;
         this.beforeCommit = List.of(
                 (view, plan) -> plan.checkRules(rules),
                 ScheduleWarnings::checkWrite,
+                new SecretWarnings(secrets)::check,
                 (view, plan) -> ListNotes.check(plan));
         // Keep mayWarnAfterCommit in line with this list.
         this.afterCommit = List.of(

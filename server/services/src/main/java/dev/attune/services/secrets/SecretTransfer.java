@@ -87,6 +87,7 @@ public record SecretTransfer(Bytes content, Map<String, String> unset, List<Stri
     public Optional<String> describeUnset() {
         return unset.isEmpty()
                 ? Optional.empty()
-                : Optional.of("secrets without a value, which you must set: " + String.join(", ", unset.keySet()));
+                : Optional.of("secrets without a value, which programs do not get until you set them:  "
+                        + String.join(", ", unset.keySet()));
     }
 }

@@ -13,6 +13,7 @@ import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.format.TextPosition;
+import dev.attune.config.record.Excerpts;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -51,6 +52,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Secrets {
     private static final int SHORT_TOKEN_LENGTH_MAX = 512;
+    private static final int NAMES_LENGTH_MAX = 500;
     /** The application for which the Spring Cloud Config API encrypts values that are meant for any application. */
     private static final String SHARED_APPLICATION = "application";
 
@@ -74,13 +76,18 @@ public final class Secrets {
 
     /** Returns the names of the secrets of a content that have no value. */
     public static List<String> listUnset(Coordinate file, Format format, Bytes content) {
-        if (!SecretSyntax.mayHaveEncrypted(content) || !SecretSyntax.hasUnset(TextFile.shown(content)))
-            return List.of();
+        if (!SecretSyntax.hasUnset(content)) return List.of();
         return SecretTransfer.nameSecrets(file, format, content).entrySet().stream()
                 .filter(each -> SecretSyntax.hasUnset(each.getKey()))
                 .map(each -> mask(each.getValue()))
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the status of secrets without a value. */
+    public static String describeWithheld(List<String> names) {
+        return "Withheld from programs until you set a value: "
+                + Excerpts.truncate(String.join(", ", names), NAMES_LENGTH_MAX);
     }
 
     /** Returns the value with a mask in place of each encrypted value. */

@@ -76,6 +76,7 @@ final class Contents {
         Loaded found = find.apply(new FileName(application, name));
         if (found == null) return Optional.empty();
         ParsedRelease top = found.parsed();
+        if (top.absent()) return Optional.empty();
         FileContent content = top.content();
         boolean asWritten = view.reader().asWritten();
         if (!asWritten && found.imports().isEmpty() && !found.refers()) return Optional.of(content);
@@ -165,6 +166,12 @@ final class Contents {
         Loaded loaded = seen.add(name) ? find.apply(name) : null;
         if (loaded == null) return false;
         return loaded.refers() || loaded.imports().stream().anyMatch(each -> refers(each, seen));
+    }
+
+    /** Returns the secrets of a file that the reader does not get, because they have no value. */
+    List<String> listWithheld(String name) {
+        ParsedRelease loaded = parsed(new FileName(application, name));
+        return loaded == null ? List.of() : loaded.withheld();
     }
 
     /** Returns the cluster that the reader gets a file from; empty if there is no such file. */

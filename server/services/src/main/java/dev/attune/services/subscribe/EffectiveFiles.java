@@ -7,8 +7,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The effective files of an instance at one store revision. */
-public record EffectiveFiles(long revision, List<EffectiveFile> files) {
+/**
+ * The effective files of an instance at one store revision.
+ *
+ * @param withheld the secrets without a value, which the files lack
+ */
+public record EffectiveFiles(long revision, List<EffectiveFile> files, List<String> withheld) {
     public EffectiveFiles {
         files = List.copyOf(files);
     }

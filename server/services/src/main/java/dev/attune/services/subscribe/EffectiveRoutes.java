@@ -22,6 +22,7 @@ import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
 import dev.attune.services.files.TunedKey;
 import dev.attune.services.secrets.SecretReadLog;
+import dev.attune.services.secrets.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -81,6 +82,8 @@ public final class EffectiveRoutes implements Routes {
                                     .toList(),
                             render ? TemplatePreviews.render(found, instance) : null);
                     if (!render) checkProfiles(instance, found);
+                    if (!found.withheld().isEmpty())
+                        RequestWarnings.addNote(Secrets.describeWithheld(found.withheld()));
                     return Reply.json(200, response)
                             .revision(found.revision())
                             .header(ApiHeader.ETAG.fieldName(), toEntityTag(response));

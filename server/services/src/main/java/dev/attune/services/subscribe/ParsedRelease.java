@@ -1,5 +1,6 @@
 package dev.attune.services.subscribe;
 
+import dev.attune.config.edit.WithheldSecrets;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.ParseLimits;
@@ -7,7 +8,9 @@ import dev.attune.config.release.MergedCopy;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.resolve.Layer;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
@@ -29,8 +32,16 @@ import org.jspecify.annotations.Nullable;
  * @param layer its keys for merging with other files; null if it has no keys
  * @param written the unresolved form, for readers that parse the content themselves
  * @param merged whether it is a {@link MergedCopy}
+ * @param withheld the names of its secrets without a value, which the other fields lack
+ * @param absent whether the whole file is such a secret
  */
-record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer written, boolean merged) {
+record ParsedRelease(
+        FileContent content,
+        @Nullable Layer layer,
+        FileLayer written,
+        boolean merged,
+        List<String> withheld,
+        boolean absent) {
     static final long TEXT_WEIGHT = 2;
     // Two strings and an entry in each of up to three maps.
     private static final int KEY_BYTES = 230;
@@ -53,7 +64,8 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
         return parse(file, pointer, stored, NodeLimits.parsing());
     }
 
-    private static ParsedRelease parse(Coordinate file, Pointer pointer, StoredRelease stored, ParseLimits limits) {
+    private static ParsedRelease parse(Coordinate file, Pointer pointer, StoredRelease original, ParseLimits limits) {
+        StoredRelease stored = withhold(file, original, limits);
         Release release = stored.release();
         Document document = document(file, stored, limits);
         Map<String, String> keys = document == null ? null : stored.fixed() ? document.undivided() : document.keys();
@@ -80,7 +92,25 @@ record ParsedRelease(FileContent content, @Nullable Layer layer, FileLayer writt
                 content,
                 layer,
                 new FileLayer(file, release.number(), parsable, keys, replaced, fixed),
-                stored.mergedWith() > 0);
+                stored.mergedWith() > 0,
+                original.withholds()
+                        ? Secrets.listUnset(
+                                file,
+                                original.formatOf(file.file()),
+                                original.release().text())
+                        : List.of(),
+                original.withholds()
+                        && WithheldSecrets.isWholeFile(original.release().text()));
+    }
+
+    private static StoredRelease withhold(Coordinate file, StoredRelease stored, ParseLimits limits) {
+        try {
+            return stored.toDelivered(file.file(), limits);
+        } catch (AttuneException e) {
+            if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;
+            // A write is refused for this, but a rollback or a merge is not.
+            return stored.withText(Bytes.EMPTY);
+        }
     }
 
     private static @Nullable Document document(Coordinate file, StoredRelease stored, ParseLimits limits) {

@@ -292,7 +292,12 @@ public final class SharedSubscriptions implements SubscriptionService {
                                         .isPresent())
                                 .toList(),
                         contents);
+        List<String> withheld = new ArrayList<>();
         for (String name : state.names()) {
+            if (contents.cluster(name)
+                    .map(cluster -> new Coordinate(instance.environment(), instance.application(), cluster, name))
+                    .filter(file -> rights.allows(Verb.READ, file))
+                    .isPresent()) withheld.addAll(contents.listWithheld(name));
             FileContent content = contents.of(name).orElse(null);
             if (content == null) continue;
             Coordinate file = locate(instance, content);
@@ -323,7 +328,7 @@ public final class SharedSubscriptions implements SubscriptionService {
                     content, gray, keys, merged.map(contents::listLayers).orElse(List.of())));
         }
         secretReads.recordIfEnabled(caller, revealed);
-        return new EffectiveFiles(read.revision(), files);
+        return new EffectiveFiles(read.revision(), files, withheld);
     }
 
     private SecretAccess createAccess(Principal caller, InstanceSpec instance) {

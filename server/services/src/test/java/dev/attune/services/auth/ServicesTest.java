@@ -344,7 +344,7 @@ final class ServicesTest {
                 .reveal(
                         by,
                         FILE,
-                        new FileView(stored, Format.YAML, new Pointer(1, 1, stored.sha256(), "a", 0, 0), 1),
+                        new FileView(stored, Format.YAML, new Pointer(1, 1, stored.sha256(), "a", 0, 0), 1, false),
                         ""));
         matrix.row("PublishService.rotate/5", Set.of(Verb.ADMIN), by -> files.publisher()
                 .rotate(by, "prod", "orders", false, WHY));

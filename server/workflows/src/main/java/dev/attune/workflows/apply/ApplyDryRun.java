@@ -202,8 +202,8 @@ final class ApplyDryRun {
         moves.addAll(checked.listMoves());
         for (PreparedFile each : files)
             each.listEmptySecrets()
-                    .forEach(key -> emptySecrets.add(WarningCode.SECRET_EMPTY.with(
-                            "the secret " + key + " of " + each.file() + " would be empty")));
+                    .forEach(key -> emptySecrets.add(WarningCode.SECRET_EMPTY.with("the secret " + key + " of "
+                            + each.file() + " has no value, and would be withheld from programs")));
         valid.add(new ValidChange(
                 files.stream().map(each -> each.desired().path()).toList(),
                 result.policy().map(PolicyRollout::policy).orElse("")));

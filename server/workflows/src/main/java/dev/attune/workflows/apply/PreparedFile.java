@@ -196,8 +196,8 @@ record PreparedFile(
             if (state == DriftState.NEW && NamedSecrets.mayOccurIn(given))
                 warning = NamedSecrets.list(parse(given)).stream()
                         .findFirst()
-                        .map(key -> "the secret " + key + " is empty until you run: attune set " + file + " " + key
-                                + " -f -")
+                        .map(key -> "the secret " + key + " is withheld from programs until you run: attune set " + file
+                                + " " + key + " -f -")
                         .map(WarningCode.SECRET_EMPTY::with);
             else if (state != DriftState.DELETED && SecretSyntax.mayHaveEncrypted(current))
                 warning = new SecretComparison(parse(current), markCredentials(parse(given)))

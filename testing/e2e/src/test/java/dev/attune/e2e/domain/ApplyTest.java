@@ -190,7 +190,8 @@ final class ApplyTest extends SharedNodeFixture {
     void secretThatTheSourceOnlyNames_keepsItsValue_andIsDeletedOnlyByName() throws Exception {
         InProcessCli pipeline = node.as("namer", "publisher");
         write("named/app.yaml", "size: 1\npassword: \"{secret}\"\n");
-        assertThat(ok(pipeline, "apply named/a named")).contains("password is empty until you run: attune set");
+        assertThat(ok(pipeline, "apply named/a named"))
+                .contains("password is withheld from programs until you run: attune set");
         ok("set named/a/app.yaml password hunter2");
         ok(pipeline, "apply named/a named --check");
 

@@ -164,7 +164,7 @@ class ForecastCommandsTest extends VotingFixture {
 
         assertThat(directory.resolve("report.md"))
                 .content()
-                .contains("**Warning:** `Overlay east", "needs 1 approval", "would be empty", "Changed files: 2");
+                .contains("**Warning:** `Overlay east", "needs 1 approval", "would be withheld", "Changed files: 2");
     }
 
     @Test

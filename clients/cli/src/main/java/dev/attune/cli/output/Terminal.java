@@ -37,11 +37,16 @@ public record Terminal(InputStream in, PrintStream out, PrintStream err, boolean
 
     /** Asks a question, and returns whether the next line of the input is a yes. */
     public boolean confirm(String question) throws IOException {
-        err.print(question + " [y/N] ");
+        return ask(question + " [y/N]").matches("(?i)y(es)?");
+    }
+
+    /** Asks a question, and returns the next line of the input. */
+    public String ask(String question) throws IOException {
+        err.print(question + " ");
         err.flush();
         StringBuilder answer = new StringBuilder();
         for (int c = in.read(); c >= 0 && c != '\n'; c = in.read()) answer.append((char) c);
-        return answer.toString().strip().matches("(?i)y(es)?");
+        return answer.toString().strip();
     }
 
     /** Creates a progress line for {@code total} units of work; 0 if the total is unknown. */

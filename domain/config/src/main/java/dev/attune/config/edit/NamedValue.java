@@ -31,7 +31,7 @@ public record NamedValue(String key, String value) {
     }
 
     /** Returns the content with the result of a function in place of each of these values. */
-    static Bytes replace(Document content, Set<NamedValue> selected, Function<NamedValue, String> change) {
+    public static Bytes replace(Document content, Set<NamedValue> selected, Function<NamedValue, String> change) {
         BinaryOperator<String> replace = (key, value) -> {
             NamedValue each = new NamedValue(key, value);
             return selected.contains(each) ? change.apply(each) : value;

@@ -83,7 +83,9 @@ final class RollbackDiff {
                         .filter(each -> each.kind() != LineDiff.Kind.SAME)
                         .toList();
         // Without the current release, so that a tuning step does not outdate a reviewed plan.
-        digest = Digests.sha256(Bytes.utf8(digest + file + " " + then.release + keys + lines));
+        // Each plan encrypts an earlier plaintext again, so only the current secrets count.
+        digest = Digests.sha256(Bytes.utf8(digest + file + " " + then.release + Secrets.mask(keys.toString() + lines)
+                + Secrets.tokens(TextFile.shown(now.content))));
         int all = keys.size() + lines.size();
         int shown = Math.min(all, Math.min(FILE_ENTRIES_MAX, ENTRIES_MAX - entries));
         entries += shown;

@@ -32,6 +32,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Turns a rollback to a time into ordinary edits of the files that the caller may read. It only reads, and serves one attempt. */
@@ -46,12 +47,20 @@ final class TimeRollbackPlanner {
     private final Map<Coordinate, PastReleases.Found> past = new HashMap<>();
     private final Map<FileEdit, Bytes> edits = new LinkedHashMap<>();
     private final List<RollbackPlan.Kept> kept = new ArrayList<>();
+    private final List<RollbackPlan.Kept> undecided = new ArrayList<>();
     private final RollbackDiff diff = new RollbackDiff();
     private final KeptSecrets secrets = new KeptSecrets();
     private long bytes;
 
-    /** @param edits the edits with the contents that they lead to */
-    record Planned(Map<FileEdit, Bytes> edits, RollbackDiff diff, List<RollbackPlan.Kept> kept) {}
+    /**
+     * @param edits the edits with the contents that they lead to
+     * @param undecided the secrets that the caller must choose to keep or to restore. The edits keep them
+     */
+    record Planned(
+            Map<FileEdit, Bytes> edits,
+            RollbackDiff diff,
+            List<RollbackPlan.Kept> kept,
+            List<RollbackPlan.Kept> undecided) {}
 
     TimeRollbackPlanner(
             KeyspaceClient store,
@@ -88,7 +97,7 @@ final class TimeRollbackPlanner {
         for (FileSnapshot each : changed)
             secrets.add(each, findPast(each.file(), each.pointer().orElseThrow()));
         for (FileSnapshot each : changed) planFile(each, importers.getOrDefault(each.file(), List.of()));
-        return new Planned(edits, diff, kept);
+        return new Planned(edits, diff, kept, undecided);
     }
 
     private Map<Coordinate, Pointer> listFiles() {
@@ -140,11 +149,15 @@ final class TimeRollbackPlanner {
             keep(file, "shared", visible);
             return;
         }
-        RollbackIntent.ToTime intent = new RollbackIntent.ToTime(
-                scope.timeMillis(),
-                found.release() == 0 || scope.secrets() == RollbackScope.Secrets.RESTORE_ALL
-                        ? Map.of()
-                        : secrets.select(snapshot, found.release(), scope.secrets() == RollbackScope.Secrets.KEEP_ALL));
+        KeptSecrets.Selection staying = scope.secrets() == RollbackScope.Secrets.RESTORE_ALL
+                ? KeptSecrets.Selection.NONE
+                : secrets.select(snapshot);
+        if (scope.secrets() == RollbackScope.Secrets.KEEP_ROTATED
+                && !excluded
+                && !staying.undecided().isEmpty())
+            undecided.add(
+                    new RollbackPlan.Kept(RollbackDiff.locate(file), "secrets", List.copyOf(staying.undecided())));
+        RollbackIntent.ToTime intent = new RollbackIntent.ToTime(scope.timeMillis(), staying.names());
         FileEdit edit = found.release() == 0
                 ? new FileEdit.Delete(file, snapshot.current(), false)
                 : new FileEdit.RollBack(file, snapshot.current(), found.release(), intent);
@@ -158,7 +171,7 @@ final class TimeRollbackPlanner {
                     file,
                     snapshot.current(),
                     snapshot.current(),
-                    new RollbackIntent.ToTime(scope.timeMillis(), Map.of()));
+                    new RollbackIntent.ToTime(scope.timeMillis(), Set.of()));
             then = now;
         }
         if (excluded) keep(file, "shared", visible);
@@ -187,14 +200,14 @@ final class TimeRollbackPlanner {
     }
 
     /** Also names the secrets that stay. */
-    private RollbackDiff.Side readTarget(FileSnapshot snapshot, FileEdit.RollBack back, Map<String, Long> rotated) {
+    private RollbackDiff.Side readTarget(FileSnapshot snapshot, FileEdit.RollBack back, Set<String> rotated) {
         StoredRelease target = KeptSecrets.apply(snapshot, snapshot.readRelease(back.release()), rotated);
         if (!rotated.isEmpty())
             keep(
                     back.file(),
                     "secrets",
                     target.release().number() == back.release()
-                            ? rotated.keySet().stream().sorted().toList()
+                            ? rotated.stream().sorted().toList()
                             : List.of());
         return new RollbackDiff.Side(
                 back.release(),

@@ -52,7 +52,9 @@ public final class TimeRollbackRoutes implements Routes {
                 .query("app", "only this application")
                 .query("shared", "true to include files that other applications read")
                 .query("secrets", "true to restore secrets that were rotated since")
-                .query("keepSecrets", "true to keep also the secrets that were written together with other keys")
+                .query(
+                        "keepSecrets",
+                        "true to keep the secrets that changed together with other keys, and their user names")
                 .query("deleteNew", "true to delete files that were created since");
     }
 

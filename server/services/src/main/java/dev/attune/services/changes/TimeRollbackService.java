@@ -5,6 +5,7 @@ import dev.attune.access.Verb;
 import dev.attune.api.ApiValues;
 import dev.attune.api.changes.RollbackPlan;
 import dev.attune.config.change.Change;
+import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.AttuneException;
@@ -26,10 +27,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the files of an environment or application back as they were at a time, in one change. Thread-safe; blocks. */
 public final class TimeRollbackService {
+    private static final int NAMES_LENGTH_MAX = 500;
+
     private final KeyspaceClient store;
     private final Transactions transactions;
     private final WritePipeline pipeline;
@@ -76,7 +80,8 @@ public final class TimeRollbackService {
                             view, caller.rights(), scope.environment(), scope.application(), scope.timeMillis()),
                     List.copyOf(ended),
                     planned.diff().digest(),
-                    queries.findRestriction(view, new Batch(permitted, metadata, Clearance.ROLLOUT)));
+                    queries.findRestriction(view, new Batch(permitted, metadata, Clearance.ROLLOUT)),
+                    ApiValues.emptyToNull(planned.undecided()));
         });
     }
 
@@ -117,12 +122,25 @@ public final class TimeRollbackService {
     private Map<FileEdit, Bytes> planReviewed(
             StoreView view, Principal caller, RollbackScope scope, ReleaseMetadata metadata, String digest) {
         var planned = new TimeRollbackPlanner(store, pipeline, view, caller, scope, metadata).plan();
+        if (!planned.undecided().isEmpty()) throw refuseToGuess(planned.undecided());
         if (!digest.isEmpty() && !digest.equals(planned.diff().digest()))
             throw new AttuneException(
                     ErrorCode.CONFLICT, "The files have changed since this rollback was shown. Review it again.");
         if (planned.edits().isEmpty())
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "There is nothing to roll back.");
         return planned.edits();
+    }
+
+    private static AttuneException refuseToGuess(List<RollbackPlan.Kept> undecided) {
+        String names = undecided.stream()
+                .flatMap(each -> each.names().stream())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return new AttuneException(
+                ErrorCode.FAILED_PRECONDITION,
+                "Nothing was rolled back, because secrets have changed together with other keys: "
+                        + Excerpts.truncate(names, NAMES_LENGTH_MAX)
+                        + " (expected: --keep-secrets or keepSecrets=true to keep them with their user names, or --secrets or secrets=true to restore them)");
     }
 
     private ReleaseMetadata toMetadata(Principal caller, RollbackScope scope, String message, boolean emergency) {

@@ -4,6 +4,7 @@ import dev.attune.config.diff.ProfileKeys;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.KeyOutline;
+import dev.attune.config.edit.NamedValue;
 import dev.attune.config.format.Document;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.AttuneException;
@@ -70,6 +71,17 @@ public record RotatedSecrets(List<String> names, StoredRelease kept) {
                         .orElse(current));
     }
 
+    /** Returns a release with some values of another one, or that other release if they cannot be placed. */
+    public static StoredRelease copyValues(Coordinate file, Set<String> names, StoredRelease from, StoredRelease to) {
+        Set<String> keys = new HashSet<>(names);
+        Map<String, String> bindings = new LinkedHashMap<>(to.bindings());
+        bindings.replaceAll((name, value) -> keys.remove(name) ? from.bindings().getOrDefault(name, value) : value);
+        keys.removeAll(from.bindings().keySet());
+        return (keys.isEmpty() ? Optional.of(to.release().text()) : copyKeys(file.file(), keys, from, to))
+                .map(text -> to.withText(text).withBindings(bindings))
+                .orElse(from);
+    }
+
     private static Map<String, String> nameSecrets(Coordinate file, StoredRelease release) {
         Map<String, String> names = SecretTransfer.nameSecrets(
                 file, release.formatOf(file.file()), release.release().text());
@@ -102,6 +114,7 @@ public record RotatedSecrets(List<String> names, StoredRelease kept) {
         try {
             Document source = from.parse(file, NodeLimits.parsing());
             Document target = to.parse(file, NodeLimits.parsing());
+            if (source.keys() == null && target.keys() == null) return copyLines(names, source, target);
             if (source.keys() == null
                     || target.keys() == null
                     || !KeyEdits.isAffordable(names.size(), target.bytes().size())) return Optional.empty();
@@ -115,5 +128,21 @@ public record RotatedSecrets(List<String> names, StoredRelease kept) {
             if (e.code() == ErrorCode.OVERLOADED) throw e;
             return Optional.empty();
         }
+    }
+
+    private static Optional<Bytes> copyLines(Set<String> names, Document source, Document target) {
+        Map<String, String> values = new HashMap<>();
+        for (NamedValue each : NamedValue.list(source))
+            if (names.contains(each.key()) && values.put(each.key(), each.value()) != null) return Optional.empty();
+        List<String> places = NamedValue.list(target).stream()
+                .map(NamedValue::key)
+                .filter(names::contains)
+                .toList();
+        return values.size() == names.size() && places.size() == names.size() && places.containsAll(names)
+                ? Optional.of(NamedValue.replace(
+                        target,
+                        Set.copyOf(NamedValue.list(target)),
+                        each -> values.getOrDefault(each.key(), each.value())))
+                : Optional.empty();
     }
 }

@@ -5,23 +5,37 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.outcomes.PastReleases;
 import dev.attune.services.secrets.RotatedSecrets;
+import dev.attune.services.secrets.UserNames;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Selects the secrets that a rollback to a time leaves alone. A write of nothing but secrets is a rotation, and the old values may not work
- * any more. A secret that was written with other keys, such as a host, belongs to them and returns with them. Not thread-safe; blocks.
+ * Selects what a rollback to a time leaves alone: the secrets that have changed since, whose old values may not work any more, and their user
+ * names. A write of nothing but secrets is a rotation. A secret that was written with other keys, such as a host, may belong to them, which
+ * only a person knows. Not thread-safe; blocks.
  */
 public final class KeptSecrets {
-    private final Map<Coordinate, List<Step>> byFile = new HashMap<>();
+    private final Map<Coordinate, History> files = new HashMap<>();
     private final Map<Long, List<Step>> byWrite = new HashMap<>();
     private final Map<Step, Boolean> plainKeys = new HashMap<>();
+    // A file that applications share is listed under the empty name.
+    private final Map<String, Set<String>> secretsByApplication = new HashMap<>();
+
+    /**
+     * What stays in one file.
+     *
+     * @param names the secrets and the user names
+     * @param undecided those of them that may have to return with other keys
+     */
+    public record Selection(Set<String> names, Set<String> undecided) {
+        public static final Selection NONE = new Selection(Set.of(), Set.of());
+    }
+
+    private record History(long release, List<String> rotated, List<Step> steps) {}
 
     private record Step(FileSnapshot snapshot, long before, long after, long revision) {
         RotatedSecrets compare() {
@@ -37,50 +51,52 @@ public final class KeptSecrets {
 
     /** Adds the writes of a file since the time. Add all files before you call {@link #select}, because a write can span several. */
     public void add(FileSnapshot snapshot, PastReleases.Found past) {
+        List<Step> steps = new ArrayList<>();
         long before = past.release();
         for (PastReleases.Later each : past.later()) {
-            if (before > 0) {
-                Step step = new Step(snapshot, before, each.release(), each.revision());
-                byFile.computeIfAbsent(snapshot.file(), none -> new ArrayList<>())
-                        .add(step);
-                byWrite.computeIfAbsent(step.revision, none -> new ArrayList<>())
-                        .add(step);
-            }
+            if (before > 0) steps.add(new Step(snapshot, before, each.release(), each.revision()));
             before = each.release();
         }
+        for (Step each : steps)
+            byWrite.computeIfAbsent(each.revision, none -> new ArrayList<>()).add(each);
+        if (snapshot.current() == 0 || snapshot.findRelease(past.release()).isEmpty()) return;
+        List<String> rotated = new Step(snapshot, past.release(), snapshot.current(), 0)
+                .compare()
+                .names();
+        files.put(snapshot.file(), new History(past.release(), rotated, steps));
+        secretsByApplication
+                .computeIfAbsent(
+                        snapshot.settings().shared() ? "" : snapshot.file().application(), none -> new TreeSet<>())
+                .addAll(rotated);
     }
 
-    /**
-     * Returns the {@link RollbackIntent.ToTime#keptSecrets} of a file.
-     *
-     * @param all whether to keep every changed secret, whatever its write
-     */
-    public Map<String, Long> select(FileSnapshot snapshot, long release, boolean all) {
-        Map<String, Long> kept = new TreeMap<>();
-        if (snapshot.current() == 0) return kept;
+    public Selection select(FileSnapshot snapshot) {
+        History history = files.get(snapshot.file());
+        if (history == null) return Selection.NONE;
+        Set<String> secrets = new TreeSet<>(secretsByApplication.getOrDefault("", Set.of()));
+        if (snapshot.settings().shared()) secretsByApplication.values().forEach(secrets::addAll);
+        else secrets.addAll(secretsByApplication.getOrDefault(snapshot.file().application(), Set.of()));
+        if (secrets.isEmpty()) return Selection.NONE;
+
         StoredRelease current = snapshot.readRelease(snapshot.current());
-        Set<String> open = new HashSet<>();
-        for (String name : RotatedSecrets.between(snapshot.file(), snapshot.readRelease(release), current)
-                .names()) {
-            kept.put(name, snapshot.current());
-            // Any write of the file picks up the rotation of a secret that it refers to.
-            if (!all && !current.bindings().containsKey(name)) open.add(name);
+        Set<String> names = new TreeSet<>(history.rotated);
+        Set<String> undecided = new TreeSet<>();
+        for (String user : UserNames.listChanged(snapshot.file(), snapshot.readRelease(history.release), current)) {
+            List<String> passwords = secrets.stream()
+                    .filter(each -> UserNames.belongsTo(user, each))
+                    .toList();
+            undecided.addAll(passwords);
+            if (!passwords.isEmpty()) names.add(user);
         }
-        for (Step step : byFile.getOrDefault(snapshot.file(), List.of())) {
-            if (open.isEmpty()) break;
+        Set<String> open = new TreeSet<>(history.rotated);
+        // Any write of the file picks up the rotation of a secret that it refers to.
+        open.removeAll(current.bindings().keySet());
+        for (Step step : history.steps) {
+            if (undecided.containsAll(open)) break;
             for (String name : step.compare().names())
-                if (open.contains(name) && hasPlainKeys(step)) {
-                    open.remove(name);
-                    kept.put(name, step.before);
-                }
+                if (open.contains(name) && hasPlainKeys(step)) undecided.add(name);
         }
-        kept.entrySet()
-                .removeIf(each -> each.getValue() != snapshot.current()
-                        && !new Step(snapshot, release, each.getValue(), 0)
-                                .compare()
-                                .names()
-                                .contains(each.getKey()));
-        return kept;
+        return new Selection(names, undecided);
     }
 
     private boolean hasPlainKeys(Step step) {
@@ -88,16 +104,14 @@ public final class KeptSecrets {
                 .anyMatch(part -> plainKeys.computeIfAbsent(part, Step::hasPlainKeys));
     }
 
-    /** Returns an earlier release with the secrets that it keeps; see {@link RotatedSecrets#kept}. */
-    public static StoredRelease apply(FileSnapshot snapshot, StoredRelease earlier, Map<String, Long> kept) {
-        StoredRelease result = earlier;
-        for (Long source : new TreeSet<>(kept.values()))
-            result = RotatedSecrets.between(
-                            snapshot.file(),
-                            result,
-                            snapshot.readRelease(source),
-                            name -> source.equals(kept.get(name)))
-                    .kept();
-        return result;
+    /** Returns an earlier release with the current values of these names; see {@link RotatedSecrets#kept}. */
+    public static StoredRelease apply(FileSnapshot snapshot, StoredRelease earlier, Set<String> kept) {
+        if (kept.isEmpty()) return earlier;
+        StoredRelease current = snapshot.readRelease(snapshot.current());
+        StoredRelease rotated = RotatedSecrets.between(snapshot.file(), earlier, current, kept::contains)
+                .kept();
+        Set<String> users = new TreeSet<>(UserNames.listChanged(snapshot.file(), rotated, current));
+        users.retainAll(kept);
+        return RotatedSecrets.copyValues(snapshot.file(), users, current, rotated);
     }
 }

@@ -1,6 +1,6 @@
 package dev.attune.services.undo;
 
-import java.util.Map;
+import java.util.Set;
 
 /** What the author of a rollback means by its earlier release. */
 public sealed interface RollbackIntent {
@@ -11,11 +11,11 @@ public sealed interface RollbackIntent {
      * Goes back to a time at which that release was current.
      *
      * @param timeMillis epoch milliseconds
-     * @param keptSecrets maps each secret whose rotation stays to the release that has its value
+     * @param keptSecrets the secrets and user names that keep their current values
      */
-    record ToTime(long timeMillis, Map<String, Long> keptSecrets) implements RollbackIntent {
+    record ToTime(long timeMillis, Set<String> keptSecrets) implements RollbackIntent {
         public ToTime {
-            keptSecrets = Map.copyOf(keptSecrets);
+            keptSecrets = Set.copyOf(keptSecrets);
         }
     }
 

@@ -178,12 +178,12 @@ final class UndoOneWriteTest extends VotingFixture {
 
     @Test
     void goingBackWithKeptSecrets_leavesTheirWriteUnmarked() throws Exception {
-        put(file, "user=a\npassword={secret}one\n");
+        put(file, "size=1\npassword={secret}one\n");
         String time = IncidentTest.markTime();
-        put(file, "user=b\npassword={secret}two\n");
+        put(file, "size=2\npassword={secret}two\n");
 
         assertThat(ok("rollback " + environment + time + " --keep-secrets"))
-                .contains("user: b -> a", "the rotated secret password");
+                .contains("size: 2 -> 1", "the rotated secret password");
         assertThat(listUndone()).isEmpty();
     }
 

@@ -115,7 +115,8 @@ final class ProductDriver {
                 post(pathOf(step.app()) + "/rollback" + options + "&to="
                         + targetOf(step).releases.get(step.app()));
             case ROLLBACK_TO ->
-                post("/rollback" + options + "&to=" + targetOf(step).time + "&secrets=" + step.has(Flag.SECRETS));
+                post("/rollback" + options + "&to=" + targetOf(step).time
+                        + (step.has(Flag.SECRETS) ? "&secrets=true" : "&keepSecrets=true"));
             case OVERLOAD -> runPolicy(1);
             case RECOVER -> runPolicy(0);
             case COMMIT, REVERT -> {

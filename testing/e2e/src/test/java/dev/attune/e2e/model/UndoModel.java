@@ -94,7 +94,7 @@ final class UndoModel {
         if (step.kind() == StepKind.ROLLBACK_TO
                 && !step.has(Flag.SECRETS)
                 && wanted.get(Key.PASSWORD) != layers.declared.get(Key.PASSWORD))
-            wanted = wanted.with(Map.of(Key.PASSWORD, findRotatedPassword(step.target())));
+            wanted = wanted.with(Map.of(Key.PASSWORD, layers.declared.get(Key.PASSWORD)));
         Map<Key, Integer> values = layers.declared.diff(wanted, apps);
         // Tuning stays, unless somebody has declared the key since.
         if (apps.contains(App.SHOP)
@@ -144,17 +144,6 @@ final class UndoModel {
         return rollback.kind() == StepKind.ROLLBACK
                 && beforeSteps.subMap(rollout.time, true, rollback.target(), true).values().stream()
                         .allMatch(each -> each.hasSameText(rollout.before, rollback.app()));
-    }
-
-    /** Returns the password as rotations have left it. A write that also changed other keys is no rotation. */
-    private int findRotatedPassword(int since) {
-        return writes.listReleased(App.SHOP, since).stream()
-                .filter(write ->
-                        write.changes.containsKey(Key.PASSWORD) && write.keys().size() > 1)
-                .findFirst()
-                .map(write -> write.before.declared())
-                .orElse(layers.declared)
-                .get(Key.PASSWORD);
     }
 
     private void markUndone(Write rollback, App app) {

@@ -68,7 +68,7 @@ public final class RollbackCommand extends BaseCommand {
 
     @Option(
             names = "--keep-secrets",
-            description = "With --to, keep all changed secrets, also those that were changed together with other keys.")
+            description = "With --to, keep the secrets that changed together with other keys, and their user names.")
     boolean keepSecrets;
 
     @Option(names = "--delete-new", description = "With --to, also delete the files that were created since.")

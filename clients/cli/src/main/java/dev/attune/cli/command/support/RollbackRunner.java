@@ -12,6 +12,7 @@ import dev.attune.cli.api.KeyStatusReport;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.SafeText;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,12 @@ public final class RollbackRunner {
         ApiPath path = scope.apply(ApiPath.environment(environment).resolve("rollback"));
         ApiResponse<RollbackPlan> response = client.get(path, RollbackPlan.class);
         RollbackPlan plan = response.body();
+        if (plan.undecidedSecrets() != null) {
+            if (options.dryRun) context.answer(response, RollbackPlanText::format);
+            Optional<String> choice = SecretChoice.ask(context, plan.undecidedSecrets(), options.dryRun);
+            if (choice.isEmpty()) return options.dryRun ? 0 : 1;
+            return goBack(root -> scope.apply(root).flag(choice.get(), true));
+        }
         plan.kept().stream()
                 .filter(each -> each.reason().equals("rollout"))
                 .map(each -> each.names().get(0))

@@ -12,8 +12,9 @@ import java.util.stream.Collectors;
 final class SecretChoice {
     private SecretChoice() {}
 
-    /** Returns the query flag of the answer. Without a terminal or an answer, it names both options and returns nothing. */
-    static Optional<String> ask(CommandContext context, List<RollbackPlan.Kept> undecided) throws IOException {
+    /** Returns the query flag of the answer. In a dry run, or without a terminal or an answer, it names both options and returns nothing. */
+    static Optional<String> ask(CommandContext context, List<RollbackPlan.Kept> undecided, boolean dryRun)
+            throws IOException {
         context.terminal()
                 .say(SafeText.line(
                         "These secrets changed together with other keys, and their earlier values may not work any more: "
@@ -21,7 +22,7 @@ final class SecretChoice {
                                         .flatMap(each -> each.names().stream())
                                         .distinct()
                                         .collect(Collectors.joining(", "))));
-        String answer = context.terminal().interactive() && !context.json()
+        String answer = context.terminal().interactive() && !context.json() && !dryRun
                 ? context.terminal()
                         .ask(
                                 "Keep the current secrets and their user names, or restore all earlier ones? [keep/restore]")

@@ -194,8 +194,9 @@ public final class SecretMarks {
         if (text.startsWith(MARK) || SecretSyntax.isEncryptedFile(text)) return content;
         Optional<Document> replaced = parseIfKeysHaveSecrets(file, currentFormat, current, limits);
         if (replaced.isEmpty() || !format.hasKeys()) {
-            requireMarkedLines(file, old, text);
-            return content;
+            String marked = format.hasKeys() || format == Format.BINARY ? text : new SecretLines(old).mark(text);
+            requireMarkedLines(file, old, marked);
+            return marked.equals(text) ? content : Documents.read(content).encoded(marked);
         }
 
         Document replacement;
@@ -229,7 +230,7 @@ public final class SecretMarks {
         }
     }
 
-    /** Without keys, the end of a value is unknown, so the author must set the marks. */
+    /** Without keys, a secret that is not where it was cannot be found, so the author must set its mark. */
     private static void requireMarkedLines(String file, String old, String text) {
         List<String> exposed = new SecretLines(old).findPlaintext(new SecretLines(text));
         if (!isSecret(text))

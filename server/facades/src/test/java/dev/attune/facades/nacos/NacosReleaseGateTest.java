@@ -129,7 +129,9 @@ final class NacosReleaseGateTest {
         assertThat(readKey("db.yaml", Format.YAML, "pw")).isEqualTo("hunter2");
 
         publish("db.conf", "", "pw={secret}hunter2\n");
-        assertThat(publish("db.conf", "", "pw=hunter2\n")).contains("marks none");
+        assertThat(publish("db.conf", "", "pw=hunter2\n")).isEqualTo(OK);
+        assertThat(readStored("db.conf")).doesNotContain("hunter2");
+        assertThat(publish("db.conf", "", "other=hunter2\n")).contains("marks none");
     }
 
     @Test

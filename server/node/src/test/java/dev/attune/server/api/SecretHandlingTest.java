@@ -282,8 +282,8 @@ final class SecretHandlingTest extends SharedNodeFixture {
     @Test
     void purge_namesARollbackWithTheSameContent() throws Exception {
         String file = "copies/apps/a/files/a.yaml";
-        ok("PUT", file, "password: hunter2\n");
-        ok("PUT", file, YAML);
+        ok("PUT", file, "word: hunter2\n");
+        ok("PUT", file, "word: other\n");
         ok("POST", file + "/rollback?to=1", "");
 
         assertThat(json(ok("DELETE", file + "/releases/1", "")).path("sameContent"))

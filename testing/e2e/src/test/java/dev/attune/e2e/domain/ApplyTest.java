@@ -182,7 +182,7 @@ final class ApplyTest extends SharedNodeFixture {
                 .contains("the source has the secret one in plaintext")
                 .doesNotContain("guessed", "hunter");
         assertThat(ok("get secret/a/db.properties")).doesNotContain("guessed");
-        write("secret/a/default/db.conf", "password hunter3\n");
+        write("secret/a/default/db.conf", "requirepass hunter3\n");
         assertThat(exits(2, "apply secret secret")).contains("marks none").doesNotContain("hunter");
     }
 

@@ -61,8 +61,9 @@ final class IncidentTest extends SharedNodeFixture {
         assertThat(ok("rollback a/shop --shared --secrets --delete-new" + to)).contains("rolled back 3 files");
         assertThat(ok("get a/shop/a.properties --reveal")).contains("password=one");
         assertThat(ok("get a/infra/cache.properties")).isEqualTo("host=old\n");
-        assertThat(ok("rollback a" + to)).contains("a/pay/a.properties", "rolled back 1 file");
-        assertThat(ok("rollback a" + to)).contains("as they were");
+        assertThat(ok("get a/shop/a.properties")).doesNotContain("leaked");
+        assertThat(ok("rollback a --keep-secrets" + to)).contains("a/pay/a.properties", "rolled back 1 file");
+        assertThat(ok("rollback a/pay" + to)).contains("as they were");
         exits(3, "rollback a/shpo" + to);
     }
 
@@ -116,15 +117,16 @@ final class IncidentTest extends SharedNodeFixture {
     }
 
     @Test
-    void secretThatWasWrittenWithOtherKeys_returnsWithThem_alsoAcrossFiles() {
+    void secretThatWasWrittenWithOtherKeys_needsAChoice_alsoAcrossFiles() {
         put("moved/shop/db.properties", "host=old\n");
         put("moved/shop/login.properties", "password={secret}first\n");
         String to = markTime();
         ok("set moved/shop/login.properties password rotated");
         ok("release moved --wait --set shop/db.properties:host=new --set shop/login.properties:password=moved");
 
-        assertThat(ok("rollback moved" + to)).contains("rolled back 2 files", "changes a secret");
-        assertThat(ok("get moved/shop/login.properties --reveal")).contains("rotated");
+        assertThat(exits(1, "rollback moved" + to)).contains("password", "--keep-secrets");
+        assertThat(ok("rollback moved --secrets" + to)).contains("rolled back 2 files", "changes a secret");
+        assertThat(ok("get moved/shop/login.properties --reveal")).contains("first");
     }
 
     @Test

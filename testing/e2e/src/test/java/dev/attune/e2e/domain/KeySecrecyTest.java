@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import dev.attune.cli.AttuneCli;
 import dev.attune.cli.output.Terminal;
 import dev.attune.client.AttuneClient;
-import dev.attune.facades.apollo.Apollo;
 import dev.attune.facades.nacos.Nacos;
 import dev.attune.facades.spring.SpringConfig;
 import dev.attune.harness.rest.RestClient;
@@ -27,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class KeySecrecyTest extends SharedNodeFixture {
     @Override
     ForeignProtocol[] protocols() {
-        return new ForeignProtocol[] {new SpringConfig(), new Apollo(), new Nacos()};
+        return new ForeignProtocol[] {new SpringConfig(), new Nacos()};
     }
 
     @Test
@@ -137,9 +136,12 @@ final class KeySecrecyTest extends SharedNodeFixture {
         for (String response : List.of(
                 rest.at(node.facade(0)).call("GET", "/shop/eu", ""),
                 rest.at(node.facade(0)).call("GET", "/shop/eu/main/application.yaml", ""),
-                rest.at(node.facade(1)).call("GET", "/configs/shop/default/application", ""),
-                rest.at(node.facade(2))
-                        .call("GET", "/nacos/v1/cs/configs?tenant=prod&group=shop&dataId=application.properties", ""),
+                rest.at(node.facade(1))
+                        .call(
+                                "GET",
+                                "/nacos/v1/cs/configs?tenant=prod&group=shop&dataId=application.properties&accessToken="
+                                        + node.cli().token(),
+                                ""),
                 rest.call("GET", "/api/v1/envs/prod/apps/shop/effective?secrets=reveal", ""),
                 rest.call("GET", file + "?secrets=reveal", ""),
                 rest.withHeader("Accept", "application/json")

@@ -135,9 +135,11 @@ final class NacosReleaseGateTest {
     }
 
     @Test
-    void secretThatMovesOrComesFromABeta_needsItsMark() throws Exception {
+    void secretThatMovesOrComesFromABeta_staysSecret() throws Exception {
         publish("list.yaml", "", "u: [{n: a}, {n: b, pw: '{secret}hunter2'}]");
-        assertThat(publish("list.yaml", "", "u: [{n: b, renamed: hunter2}]"))
+        assertThat(publish("list.yaml", "", "u: [{n: b, renamed: hunter2}]")).isEqualTo(OK);
+        assertThat(readStored("list.yaml")).doesNotContain("hunter2");
+        assertThat(publish("list.yaml", "", "u: [{n: b}] # hunter2"))
                 .contains("repeats a secret")
                 .doesNotContain("hunter2");
         assertThat(publish("list.yaml", "", "u: *hunter2")).startsWith("400").doesNotContain("hunter2");

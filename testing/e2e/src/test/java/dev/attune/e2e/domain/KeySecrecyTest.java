@@ -149,7 +149,7 @@ final class KeySecrecyTest extends SharedNodeFixture {
                         .get("keys")
                         .toString()))
             assertThat(response)
-                    .containsAnyOf("size", "admin")
+                    .containsAnyOf("size", "on-profile")
                     .doesNotContain("word", "phrase", "motto", "SLOGAN", "site.txt");
         assertThat(ok("application variables prod/shop")).contains("PORT").doesNotContain("WORD", "SLOGAN");
         assertThat(ok("application effective prod/shop")).contains("Withheld from programs", "admin.word", "site.txt");

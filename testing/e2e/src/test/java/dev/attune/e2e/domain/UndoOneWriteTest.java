@@ -265,9 +265,9 @@ final class UndoOneWriteTest extends VotingFixture {
     }
 
     @Test
-    void canaryRule_isLeftToItsCommand_andItsCopiesDoNotCountAsReleases() throws Exception {
+    void canaryRule_isUndoneAsTheLastWrite_andItsCopiesDoNotCountAsReleases() throws Exception {
         node.ok("size=5\n", "canary", "set", file, "few", "--percent", "1", "-f", "-");
-        assertThat(exits(1, "rollback " + file)).contains("attune canary drop");
+        assertThat(ok("rollback " + file + " --dry-run")).contains("size: 5 -> 1");
         for (int i = 0; i < 4; i++) set("log " + i);
 
         ok("environment settings " + environment + " --keep-releases 3 --keep-days 0");

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -567,9 +568,14 @@ public final class Bake {
 
     /** Returns the write that the automatic undo should take back for the finding, or why there is none. */
     public UndoChoice chooseUndo() {
+        return chooseUndo(write -> false);
+    }
+
+    /** @param isSelective whether a write is meant for only some instances, so that harm to a single one fits it */
+    public UndoChoice chooseUndo(LongPredicate isSelective) {
         return finding == null || finding.outlastsUndo
                 ? UndoChoice.refuse("no write is a suspect")
-                : undoRule.choose(finding.harm, finding.suspects, changes);
+                : undoRule.choose(finding.harm, finding.suspects, changes, isSelective);
     }
 
     /** Returns whether {@link WriteExcuse#INTENDED} would have covered the finding. */

@@ -7,10 +7,11 @@ import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.WorkProgress;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongPredicate;
 
 /**
  * Decides whether harm calls for an undo. Sure harm does. Failures, slowness and hangs below that are more often a coincidence, so they must
- * also fit a write that all instances have.
+ * also fit the instances that have the write.
  *
  * @param onsetStep when the harm had begun at the latest
  * @param isExcused whether it is only the response of a disabled feature
@@ -37,7 +38,7 @@ record UndoRule(long onsetStep, boolean isExcused, boolean isConfined, boolean i
     }
 
     /** @param changes may lack a suspect whose time is over */
-    UndoChoice choose(Harm harm, List<Long> suspects, Map<Long, BakedChange> changes) {
+    UndoChoice choose(Harm harm, List<Long> suspects, Map<Long, BakedChange> changes, LongPredicate isSelective) {
         if (suspects.size() != 1) return UndoChoice.refuse("several writes came before the harm");
         long write = suspects.get(0);
         BakedChange change = changes.get(write);
@@ -47,7 +48,7 @@ record UndoRule(long onsetStep, boolean isExcused, boolean isConfined, boolean i
         if (harm.sure()) return UndoChoice.of(write);
         if (!harm.isUndoable() || (harm.symptom() == Symptom.SILENT && isIdle))
             return UndoChoice.refuse("this kind of harm is only reported");
-        if (isConfined) return UndoChoice.refuse("only one instance is affected");
+        if (isConfined && !isSelective.test(write)) return UndoChoice.refuse("only one instance is affected");
         if (!wasWell) return UndoChoice.refuse("the harm may have begun before the write");
         if (change == null || onsetStep - change.step() > ONSET_STEPS_MAX)
             return UndoChoice.refuse("the harm began over three minutes after the write");

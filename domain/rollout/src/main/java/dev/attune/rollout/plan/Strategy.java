@@ -19,6 +19,11 @@ public sealed interface Strategy {
         R checked(Checked checked);
     }
 
+    /** See {@link Checked#byMajority}. */
+    default boolean byMajority() {
+        return false;
+    }
+
     /** Returns how long the instances have to roll back. */
     long undoMillis();
 
@@ -166,10 +171,32 @@ public sealed interface Strategy {
      *     collects the reports, restarts instances, and rolls back if one of them fails
      * @param voted the applications that accepted a published write, each of which must confirm it. One that {@link #hasVanished} is
      *     listed twice
+     * @param byMajority whether half of an application's instances outvote the objections of the others, as they do for an undo
      */
     record Checked(
-            long voteMillis, long applyMillis, long undoMillis, boolean direct, boolean published, List<String> voted)
+            long voteMillis,
+            long applyMillis,
+            long undoMillis,
+            boolean direct,
+            boolean published,
+            List<String> voted,
+            boolean byMajority)
             implements Strategy {
+        /** Creates a strategy that one objection stops. */
+        public Checked(
+                long voteMillis,
+                long applyMillis,
+                long undoMillis,
+                boolean direct,
+                boolean published,
+                List<String> voted) {
+            this(voteMillis, applyMillis, undoMillis, direct, published, voted, false);
+        }
+
+        public Checked withMajority(boolean decides) {
+            return new Checked(voteMillis, applyMillis, undoMillis, direct, published, voted, decides);
+        }
+
         /** Creates a strategy that starts with a vote. */
         public Checked(long voteMillis, long applyMillis, long undoMillis, boolean direct) {
             this(voteMillis, applyMillis, undoMillis, direct, false, List.of());
@@ -177,7 +204,8 @@ public sealed interface Strategy {
 
         /** Returns this strategy for a write that was published after these applications accepted it. */
         public Checked afterVote(Collection<String> applications) {
-            return new Checked(voteMillis, applyMillis, undoMillis, direct, true, List.copyOf(applications));
+            return new Checked(
+                    voteMillis, applyMillis, undoMillis, direct, true, List.copyOf(applications), byMajority);
         }
 
         /** Returns this strategy with the applications of which a voter has lost its connection since. They must be among the voted ones. */

@@ -45,6 +45,7 @@ public final class RolloutRecordCodec {
     private static final int CHECKED_AND_PUBLISHED = 6;
     private static final int PUBLISHED_WITH_VOTERS = 7;
     private static final int PROGRESSIVE_OF_WRITE = 8;
+    private static final int CHECKED_BY_MAJORITY = 9;
 
     private RolloutRecordCodec() {}
 
@@ -208,7 +209,16 @@ public final class RolloutRecordCodec {
                         in.bool(),
                         kind != CHECKED,
                         kind == PUBLISHED_WITH_VOTERS ? list(in, 2, Integer.MAX_VALUE, Decoder::text) : List.of());
-            default -> throw new MalformedException("strategy: " + kind + " (expected: 1..8)");
+            case CHECKED_BY_MAJORITY ->
+                new Strategy.Checked(
+                        in.varint(),
+                        in.varint(),
+                        in.varint(),
+                        in.bool(),
+                        in.bool(),
+                        list(in, 2, Integer.MAX_VALUE, Decoder::text),
+                        true);
+            default -> throw new MalformedException("strategy: " + kind + " (expected: 1..9)");
         };
     }
 
@@ -276,11 +286,14 @@ public final class RolloutRecordCodec {
         @Override
         public Encoder checked(Strategy.Checked checked) {
             int kind = checked.published() ? CHECKED_AND_PUBLISHED : CHECKED;
-            out.byteValue(checked.voted().isEmpty() ? kind : PUBLISHED_WITH_VOTERS)
+            if (!checked.voted().isEmpty()) kind = PUBLISHED_WITH_VOTERS;
+            out.byteValue(checked.byMajority() ? CHECKED_BY_MAJORITY : kind)
                     .varint(checked.voteMillis())
                     .varint(checked.applyMillis());
             out.varint(checked.undoMillis()).bool(checked.direct());
-            if (!checked.voted().isEmpty()) out.varint(checked.voted().size());
+            if (checked.byMajority()) out.bool(checked.published());
+            if (checked.byMajority() || !checked.voted().isEmpty())
+                out.varint(checked.voted().size());
             checked.voted().forEach(out::text);
             return out;
         }

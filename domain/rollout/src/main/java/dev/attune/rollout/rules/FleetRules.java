@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * abstains                 is named, and neither consents nor vetoes       the same; a canary is replaced
  * </pre>
  *
+ * A checked undo goes on if half of the instances of each application apply it, because a sick one must not keep harm in place.
  * A restarted instance that fails or stays silent fails every rollout, because the next restart would fail as well, unless a new instance
  * has replaced it. Only a process that started with the release judges a restart, so an instance that dies before its turn is dropped, and
  * one that fails a start with the earlier release keeps its place.
@@ -76,8 +77,9 @@ public final class FleetRules {
             if (progress.restarted()) return Optional.of(reason);
             (progress.state() == InstanceState.LOST ? lost : refused).add(reason);
         }
-        if (isTolerated(rollout.record().plan().strategy(), refused.size(), lost.size(), voters))
-            return Optional.empty();
+        Strategy strategy = rollout.record().plan().strategy();
+        if (isTolerated(strategy, refused.size(), lost.size(), voters)
+                || (strategy.byMajority() && FleetTally.of(rollout).mayOutvoteObjections())) return Optional.empty();
         // A rejection explains more than a lost connection.
         return Optional.of(refused.isEmpty() ? lost.get(0) : refused.get(0));
     }

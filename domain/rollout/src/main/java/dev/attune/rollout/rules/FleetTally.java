@@ -85,11 +85,24 @@ public record FleetTally(Map<String, Integer> agreed, List<Response> others, int
 
     /** Returns whether at least half of the instances agreed, in each application that has an objection. Abstentions do not count. */
     public boolean areObjectionsOutvoted() {
+        return areOutvoted(any -> false);
+    }
+
+    /** Returns whether the objections are outvoted if every instance that has yet to report agrees. */
+    public boolean mayOutvoteObjections() {
+        return areOutvoted(state -> state == State.AWAITED || state == State.RESTART_NEEDED);
+    }
+
+    private boolean areOutvoted(Predicate<State> agrees) {
         return listApplications(State::objects).stream()
-                .allMatch(application -> agreed.getOrDefault(application, 0)
-                        >= select(state -> state != State.ABSTAINED)
-                                .filter(each -> each.application().equals(application))
-                                .count());
+                .allMatch(application -> agreed.getOrDefault(application, 0) + count(application, agrees)
+                        >= count(application, agrees.negate().and(state -> state != State.ABSTAINED)));
+    }
+
+    private long count(String application, Predicate<State> wanted) {
+        return select(wanted)
+                .filter(each -> each.application().equals(application))
+                .count();
     }
 
     /** Says how many instances have applied the write. */

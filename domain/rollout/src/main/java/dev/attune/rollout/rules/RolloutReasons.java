@@ -101,9 +101,17 @@ public final class RolloutReasons {
                                                 && !progress.isNewcomer()
                                                 && !progress.restarted())),
                         describeFirst(rollout, UNCHECKED, progress -> Answer.findUnchecked(progress.reason())),
-                        describeAbstentions(rollout))
+                        describeAbstentions(rollout),
+                        rollout.record().plan().strategy().byMajority()
+                                ? describeOutvoted(FleetTally.of(rollout))
+                                : Optional.<String>empty())
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining("; "));
+    }
+
+    /** Names the first instance whose objection has not stopped a write; empty if there is none. */
+    public static Optional<String> describeOutvoted(FleetTally reports) {
+        return reports.findObjection().map(objection -> "the other instances have outvoted an objection: " + objection);
     }
 
     /** Returns a time as it appears in a reason. */

@@ -120,9 +120,23 @@ public final class WriteDecision {
         seen.addAll(tally.listApplications(any -> true));
         tallies.values().forEach(each -> seen.addAll(each.left()));
         Optional<String> objection = tally.findObjection();
-        if (objection.isPresent())
-            return conclude(voted == null ? Kind.REFUSE : Kind.ROLL_BACK, objection.get(), tally);
+        if (objection.isEmpty()) return judge(tally, nowMillis);
+        if (timeouts.byMajority()) {
+            Optional<WriteVerdict> verdict = judge(tally, nowMillis);
+            if (verdict.isEmpty() || passesObjections(verdict.get())) return verdict;
+        }
+        return conclude(voted == null ? Kind.REFUSE : Kind.ROLL_BACK, objection.get(), tally);
+    }
+
+    private Optional<WriteVerdict> judge(FleetTally tally, long nowMillis) {
         return voted == null ? judgeVotes(tally, nowMillis) : judgeReports(tally, voted, nowMillis);
+    }
+
+    /** The rollout that takes a write over counts the missing reports. */
+    private static boolean passesObjections(WriteVerdict verdict) {
+        FleetTally tally = verdict.tally();
+        return tally.areObjectionsOutvoted()
+                || (verdict.kind() == Kind.HAND_OVER && (tally.has(State.AWAITED) || tally.has(State.RESTART_NEEDED)));
     }
 
     private Optional<WriteVerdict> judgeVotes(FleetTally votes, long nowMillis) {

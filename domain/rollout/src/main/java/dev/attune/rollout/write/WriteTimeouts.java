@@ -6,8 +6,9 @@ package dev.attune.rollout.write;
  * @param firstVoteMillis for the first vote of each application
  * @param otherVotesMillis for the other instances of an application, after its first vote
  * @param silenceRefuses whether the write is refused if an application's first vote does not come
+ * @param byMajority whether the write also waits after an objection, because the other instances can outvote it
  */
-public record WriteTimeouts(long firstVoteMillis, long otherVotesMillis, boolean silenceRefuses) {
+public record WriteTimeouts(long firstVoteMillis, long otherVotesMillis, boolean silenceRefuses, boolean byMajority) {
     /** After this time, the writer is told that the outcome is open. Clients give up after ten seconds. */
     public static final long RESPONSE_MILLIS = 6_000;
 
@@ -15,6 +16,14 @@ public record WriteTimeouts(long firstVoteMillis, long otherVotesMillis, boolean
     public static final WriteTimeouts DRY_RUN = new WriteTimeouts(8_000, 2_000, false);
 
     private static final long FIRST_VOTE_MILLIS = 30_000;
+
+    public WriteTimeouts(long firstVoteMillis, long otherVotesMillis, boolean silenceRefuses) {
+        this(firstVoteMillis, otherVotesMillis, silenceRefuses, false);
+    }
+
+    public WriteTimeouts withMajority(boolean decides) {
+        return new WriteTimeouts(firstVoteMillis, otherVotesMillis, silenceRefuses, decides);
+    }
 
     /**
      * Returns the timeouts of a write. An urgent one must get past a hung instance, so it waits only briefly.

@@ -9,6 +9,8 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class CheckedTest {
     private static final long VOTE_MILLIS = 2_000;
@@ -23,6 +25,27 @@ final class CheckedTest {
 
         scene.all(InstanceState.APPLIED);
         assertThat(scene.record().isCompletedWrite()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "APPLIED, COMMITTED, outvoted an objection: orders/i0",
+        "FAILED, ROLLING_BACK, orders/i0 could not apply"
+    })
+    void undo_passesAFailure_onlyIfHalfOfTheInstancesApplyIt(InstanceState last, Phase phase, String reason) {
+        Strategy undo = new Strategy.Checked(VOTE_MILLIS, 30_000, 30_000, true)
+                .withMajority(true)
+                .afterVote(List.of("orders"));
+        Scene reports = new Scene(Samples.plan(undo), 3).run();
+        assertThat(RolloutRecordCodec.decodeRecord(RolloutRecordCodec.encode(reports.record())))
+                .isEqualTo(reports.record());
+
+        reports.answer(0, InstanceState.FAILED).answer(1, InstanceState.APPLIED);
+        assertThat(reports.record().phase()).isEqualTo(Phase.DO_COMMIT);
+        reports.answer(2, last);
+
+        assertThat(reports.record().phase()).isEqualTo(phase);
+        assertThat(reports.record().reason()).contains(reason);
     }
 
     @Test

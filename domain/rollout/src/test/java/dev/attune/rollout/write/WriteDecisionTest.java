@@ -60,6 +60,40 @@ final class WriteDecisionTest {
         assertThat(decide(0)).isEqualTo("REFUSE orders/b rejected the release");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "ACCEPTED, APPLIED, APPLIED, RELEASE",
+        "ACCEPTED, APPLIED, FAILED, ROLL_BACK orders/a rejected the release",
+        "REJECTED, , , REFUSE orders/a rejected the release"
+    })
+    void undo_passesAnObjection_onlyIfHalfOfTheInstancesAgree(
+            Answer.Kind vote, Answer.Kind second, Answer.Kind third, String verdict) {
+        decision = start(WriteTimeouts.of(VOTE_MILLIS, true).withMajority(true));
+        ask(here, "orders/a", "orders/b", "orders/c");
+        say(here, "orders/a", REJECTED);
+        assertThat(decide(0)).isEqualTo(WAITS);
+        say(here, "orders/b", ACCEPTED);
+        say(here, "orders/c", vote);
+        if (vote == ACCEPTED) {
+            assertThat(decide(1)).isEqualTo("PUBLISH");
+            commit();
+            say(here, "orders/b", second);
+            assertThat(decide(2)).isEqualTo(WAITS);
+            say(here, "orders/c", third);
+        }
+        assertThat(decide(3)).isEqualTo(verdict);
+    }
+
+    @Test
+    void undo_isRefusedByTheOnlyInstanceOfAnotherApplication() {
+        decision = start(WriteTimeouts.of(VOTE_MILLIS, true).withMajority(true));
+        ask(here, "orders/a", "orders/b", "billing/c");
+        say(here, "orders/a", ACCEPTED);
+        say(here, "orders/b", ACCEPTED);
+        say(here, "billing/c", REJECTED);
+        assertThat(decide(0)).isEqualTo("REFUSE billing/c rejected the release");
+    }
+
     @Test
     void applicationWithoutAVote_refusesAfterThirtySeconds() {
         ask(here, "orders/a", "billing/b");

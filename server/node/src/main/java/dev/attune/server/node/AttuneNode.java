@@ -347,6 +347,7 @@ public final class AttuneNode implements AutoCloseable {
                 secrets,
                 clock);
         FileServices files = services.mountFiles(table);
+        files.pipeline().checks().countRefusingHostsWith(restoredClients::countAwaitingAcceptance);
         new UpgradeRoutes(new UpgradeService(new KeyspaceClient(core.keyspace()), audit)).mount(table);
         Instances instances = directory.local();
         LeaderTasks leader = new LeaderTasks(

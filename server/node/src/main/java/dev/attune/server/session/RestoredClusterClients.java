@@ -64,6 +64,11 @@ public final class RestoredClusterClients {
                 .count();
     }
 
+    /** Works like {@link #countRefusingHosts}, but returns 0 as soon as the restore is accepted. */
+    public int countAwaitingAcceptance() {
+        return hosts.isEmpty() || read(RestoreService.ACCEPTED).isPresent() ? 0 : countRefusingHosts();
+    }
+
     private Optional<String> read(Bytes key) {
         OperationResult.Range found = (OperationResult.Range) Objects.requireNonNull(
                 state.apply(Operation.Range.of(KeyRange.key(key))).result());

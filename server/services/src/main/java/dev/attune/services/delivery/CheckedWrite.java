@@ -188,6 +188,7 @@ final class CheckedWrite {
     private DeliveryStatus succeed(Outcome outcome, FleetTally reports, String warning, long revision) {
         DeliveryStatus status = DeliveryStatus.conclude(reports, revision);
         reports.describeAbstentions().ifPresent(RequestWarnings::addDeliveryNote);
+        RolloutReasons.describeOutvoted(reports).ifPresent(RequestWarnings::addDeliveryNote);
         RequestWarnings.addDeliveryNote(warning);
         end(outcome, RolloutReasons.join(status.summary(), warning));
         return status;

@@ -118,7 +118,9 @@ record PolledVotes(
     private WriteTimeouts chooseTimeouts(Order order, RolloutPlan plan) {
         long voteMillis = CallerDeadline.limit(2 * plan.lostAfterMillis()) / 2;
         return WriteTimeouts.of(
-                voteMillis,
-                order.isUrgent() || (order.plan().editsRule() && order.plan().isUndo()));
+                        voteMillis,
+                        order.isUrgent()
+                                || (order.plan().editsRule() && order.plan().isUndo()))
+                .withMajority(plan.strategy().byMajority());
     }
 }

@@ -296,12 +296,17 @@ public final class ReleaseGate {
 
         /** Returns whether the write only gives instances what they had before. */
         public boolean isUndo() {
-            if (metadata().kind() == ReleaseKind.ROLLBACK) return true;
-            for (Plan.PlannedEdit each : plan.files())
-                if (each.direction() != Direction.UNDO
-                        && each.direction() != Direction.RULE_BACK
-                        && each.resolved().edit().reversal() == null) return false;
+            for (Plan.PlannedEdit each : plan.files()) if (!goesBack(each)) return false;
             return true;
+        }
+
+        private boolean goesBack(Plan.PlannedEdit planned) {
+            FileEdit edit = planned.resolved().edit();
+            // A rollback can also name a release that was never current, such as one that failed its test.
+            if (edit instanceof FileEdit.RollBack) return planned.direction() != Direction.FORWARD;
+            return planned.direction() != Direction.FORWARD
+                    || edit.reversal() != null
+                    || metadata().kind() == ReleaseKind.ROLLBACK;
         }
 
         /** Returns whether a checked write is the ordinary release of a change, as by apply and promote. */

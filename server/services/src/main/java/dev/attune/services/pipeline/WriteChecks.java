@@ -1,6 +1,7 @@
 package dev.attune.services.pipeline;
 
 import dev.attune.api.warnings.CodedWarning;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.ReleaseKind;
@@ -13,6 +14,7 @@ import dev.attune.services.rules.RuleChecker;
 import dev.attune.services.secrets.Secrets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /** The checks of a write that only warn, in their order. Each adds what it finds to the {@link RequestWarnings}. Thread-safe; blocks. */
 public final class WriteChecks {
@@ -22,6 +24,7 @@ public final class WriteChecks {
     private final WriteEffects effects;
     private final List<Check<Plan>> beforeCommit;
     private final List<Check<PreparedWrite>> afterCommit;
+    private volatile IntSupplier refusingHosts = () -> 0;
 
     @FunctionalInterface
     private interface Check<T> {
@@ -35,13 +38,26 @@ public final class WriteChecks {
                 (view, plan) -> plan.checkRules(rules),
                 ScheduleWarnings::checkWrite,
                 new SecretWarnings(secrets)::check,
-                (view, plan) -> ListNotes.check(plan));
+                (view, plan) -> ListNotes.check(plan),
+                (view, plan) -> checkRestore());
         // Keep mayWarnAfterCommit in line with this list.
         this.afterCommit = List.of(
                 (view, write) -> RolloutWarnings.check(write.plan().unwrap()),
                 (view, write) -> UndoneEmergencies.check(write.plan().unwrap()),
                 (view, write) -> note(effects.list(view, write, MESSAGES_MAX)),
                 (view, write) -> checkRollback(write.plan()));
+    }
+
+    /** Sets the source of the number of hosts whose applications refuse this cluster because it was restored from a backup. */
+    public void countRefusingHostsWith(IntSupplier source) {
+        refusingHosts = source;
+    }
+
+    private void checkRestore() {
+        if (refusingHosts.getAsInt() > 0)
+            RequestWarnings.add(
+                    WarningCode.NOT_CHECKED,
+                    "running applications refuse this restored cluster, and will get the write without a vote when the restore is accepted. To have it checked, first run: attune cluster accept-restore");
     }
 
     /** Checks a plan, which may also be that of a draft or a dry run. Nobody reads the warnings of tuning. */

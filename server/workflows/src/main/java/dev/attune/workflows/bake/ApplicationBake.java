@@ -265,7 +265,8 @@ final class ApplicationBake {
 
     /** Returns why nothing was undone. */
     private Optional<String> undo(StoreView view, boolean deployed, String reason) {
-        UndoChoice choice = bake.chooseUndo();
+        UndoChoice choice = bake.chooseUndo(number -> Stream.ofNullable(writes.get(number))
+                .anyMatch(each -> each.files().get(0).changesOnlyRule()));
         if (choice.write().isEmpty()) return Optional.of(choice.objection());
         TracedWrite write = Objects.requireNonNull(writes.get(choice.write().getAsLong()));
         boolean followsRepair = bake.listRepairs().stream().anyMatch(each -> each > write.revision());

@@ -144,10 +144,15 @@ final class OperatorRecoveryTest {
                 await().atMost(TIMEOUT).untilAsserted(() -> assertThat(attune("cluster doctor"))
                         .contains("on 1 host refuse"));
                 assertThat(config.get("v")).contains("lost19");
+                assertThat(attune("set " + FILE + " other 1"))
+                        .startsWith("0 ")
+                        .contains("will get the write without a vote", "accept-restore");
 
                 assertThat(attune("cluster accept-restore")).startsWith("0 ");
                 await().atMost(TIMEOUT).until(() -> heard.contains("backup"));
-                assertThat(attune("put " + FILE + " --text v=next")).startsWith("0 ");
+                assertThat(attune("put " + FILE + " --text v=next"))
+                        .startsWith("0 ")
+                        .doesNotContain("restored cluster");
                 await().atMost(TIMEOUT).until(() -> heard.contains("next"));
                 await().atMost(TIMEOUT)
                         .untilAsserted(() -> assertThat(attune("audit list")).contains("restore.accept"));

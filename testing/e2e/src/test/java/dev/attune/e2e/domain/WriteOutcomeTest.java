@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +91,34 @@ final class WriteOutcomeTest extends VotingFixture {
                 .until(() -> !ok("instances " + environment + "/orders").contains("i1"));
         assertThat(exits(1, "set " + file + " size 9")).contains("just rolled back");
         assertThat(ok("set " + file + " size 2")).contains("not checked");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sickInstance_blocksAWrite_butNoRollback(boolean failsToApply) {
+        AtomicBoolean sick = new AtomicBoolean();
+        Config healthy = connect("i1", new Pool());
+        connect("i2", new Pool());
+        connect("i3", new Pool() {
+            @Override
+            public Optional<String> prepare(ConfigChange change) {
+                return Optional.of("disk is full").filter(any -> sick.get() && !failsToApply);
+            }
+
+            @Override
+            public void apply(ConfigChange change) {
+                if (sick.get()) throw new IllegalStateException("disk is full");
+            }
+        });
+        ok("set " + file + " size 2");
+        sick.set(true);
+        if (!failsToApply) assertThat(exits(1, "set " + file + " size 3")).contains("orders/i3 rejected");
+
+        assertThat(ok("rollback " + file + " 2"))
+                .contains("applied on 2 of 3", "outvoted", "orders/i3", "disk is full");
+
+        assertThat(healthy.getString("size", "")).isEqualTo("1");
+        assertThat(exits(1, "rollback " + file + " 1")).contains("size must be a number");
     }
 
     @Test

@@ -216,7 +216,8 @@ final class Author {
             default:
                 return chance.below(3) == 0
                         ? new Strategy.Immediate(apply, undo)
-                        : new Strategy.Checked(apply / 4, apply, undo, true, taken && chance.below(2) == 0, List.of());
+                        : new Strategy.Checked(apply / 4, apply, undo, true, taken && chance.below(2) == 0, List.of())
+                                .withMajority(apply % 3 == 0);
         }
     }
 

@@ -132,7 +132,8 @@ final class RolloutInvariants {
     /** Only a checked rollout switches directly after the vote, and only when every target has accepted or is lost. */
     private void requireNoRejection(RolloutRecord next, Map<InstanceState, Integer> counts) {
         int settled = counts.getOrDefault(InstanceState.ACCEPTED, 0) + counts.getOrDefault(InstanceState.LOST, 0);
-        if (!(next.plan().strategy() instanceof Strategy.Checked) || settled != sum(counts))
+        if (!(next.plan().strategy() instanceof Strategy.Checked)
+                || (settled != sum(counts) && !isOutvoted(next, InstanceState.ACCEPTED, counts)))
             broken(Invariant.QUORUM_KEPT, "rollout " + next.number() + " switches after the vote " + counts);
     }
 
@@ -239,7 +240,8 @@ final class RolloutInvariants {
             reach.mark(RolloutMarker.COMMITTED_ATOMIC);
             if (lost + refused > 0) reach.mark(RolloutMarker.COMMITTED_BY_SHARE);
         } else if (strategy instanceof Strategy.Checked) {
-            if (refused > 0) broken(Invariant.QUORUM_KEPT, refused + " refused of " + record);
+            if (refused > 0 && !isOutvoted(record, InstanceState.APPLIED, counts))
+                broken(Invariant.QUORUM_KEPT, refused + " refused of " + record);
             reach.mark(RolloutMarker.COMMITTED_CHECKED);
         } else {
             reach.mark(
@@ -248,6 +250,11 @@ final class RolloutInvariants {
                             : RolloutMarker.COMMITTED_IMMEDIATE);
         }
         if (record.plan().files().size() > 1) reach.mark(RolloutMarker.COMMITTED_SEVERAL_FILES);
+    }
+
+    /** An undo goes on beside refusals if at least half of the targets agree. */
+    private static boolean isOutvoted(RolloutRecord record, InstanceState consent, Map<InstanceState, Integer> counts) {
+        return record.plan().strategy().byMajority() && 2 * counts.getOrDefault(consent, 0) >= sum(counts);
     }
 
     private static int sum(Map<InstanceState, Integer> counts) {

@@ -81,13 +81,14 @@ final class CanaryReplacement {
 
     /**
      * Returns the transition that places one target of each application next in line, if the cohort of a stage would leave out an application.
-     * A protected write also prefers a target that has work, and then one that it has not tested.
+     * A protected write also prefers a target that has started, then one that has work, and then one that it has not tested.
      */
     Optional<Transition> chooseCanaries(int stage) {
         if (stage >= plan.stages().size()) return Optional.empty();
         long next = record.at().bound() + TargetPlacement.PROMOTION_GAP;
         Comparator<Map.Entry<InstanceRef, Target>> preference = Comparator.comparing(
                         (Map.Entry<InstanceRef, Target> each) -> findPlace(each) > next)
+                .thenComparing(each -> each.getValue().progress().cause() == TargetCause.STARTING)
                 .thenComparing(each -> !input.busy().contains(each.getKey()))
                 .thenComparing(each -> findPlace(each) == TargetPlacement.TESTED)
                 .thenComparingLong(this::findPlace);

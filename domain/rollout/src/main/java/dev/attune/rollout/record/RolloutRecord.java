@@ -53,7 +53,7 @@ public record RolloutRecord(
     }
 
     /**
-     * Returns whether a pending staged rollout begins with a vote. One at its first step is a tuning step, or a write whose instances have voted.
+     * Returns whether a pending staged rollout begins with a vote. One at its first step is a tuning step, or comes from the last release.
      * Those vote only so that no instance is restarted for a release that another one rejects.
      */
     public boolean votesBeforeStages() {

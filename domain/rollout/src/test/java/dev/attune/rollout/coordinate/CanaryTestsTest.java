@@ -9,13 +9,17 @@ import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.StepCause;
+import dev.attune.rollout.record.TargetCause;
 import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.rollout.rules.Departure;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class CanaryTestsTest {
     private static final long OVERDUE_MILLIS = 1_100;
@@ -37,6 +41,40 @@ final class CanaryTestsTest {
             other.busy = Set.of(Samples.instance(busy));
 
             assertThat(other.run().canaries()).containsExactly(busy);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, , COMMITTED, orders/i3 dropped out",
+        "false, , ROLLING_BACK, orders/i3 is unresponsive",
+        "true, FAILED, ROLLING_BACK, orders/i3 could not apply"
+    })
+    void silentInstance_rollsTheWriteBack_onlyIfItHasEverBeenReady(
+            boolean starting, @Nullable InstanceState report, Phase phase, String reason) {
+        Scene voting = new Scene(scene.record().plan(), 4, Phase.QUEUED);
+        voting.busy = Set.of(Samples.instance(0));
+        voting.run();
+        voting.answer(3, InstanceState.ACCEPTED, starting ? TargetCause.STARTING.encode() : "");
+        for (int i = 0; i < 3; i++) voting.answer(i, InstanceState.ACCEPTED);
+
+        voting.answer(0, InstanceState.APPLIED).judged(Judgement.PASSED);
+        voting.answer(1, InstanceState.APPLIED).answer(2, InstanceState.APPLIED);
+        if (report == null) voting.elapsed(300);
+        else voting.answer(3, report);
+
+        assertThat(voting.record().phase()).isEqualTo(phase);
+        assertThat(voting.record().reason()).contains(reason);
+    }
+
+    @Test
+    void startingInstance_isNoCanary() {
+        for (int ready = 0; ready < 4; ready++) {
+            Scene voting = new Scene(scene.record().plan(), 4, Phase.QUEUED).run();
+            for (int i = 0; i < 4; i++)
+                voting.answer(i, InstanceState.ACCEPTED, i == ready ? "" : TargetCause.STARTING.encode());
+
+            assertThat(voting.canaries()).containsExactly(ready);
         }
     }
 

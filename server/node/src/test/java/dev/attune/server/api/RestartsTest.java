@@ -91,6 +91,23 @@ final class RestartsTest extends OrdersOnNode {
     }
 
     @Test
+    void restartThatWouldTestNothing_isRefused_untilAnInstanceOptsIn() throws Exception {
+        put("futile", "a.yaml", "port: 1\n");
+        connect().config(InstanceSpec.of("plain", "futile", "orders"));
+
+        var response = call(
+                "POST",
+                "/api/v1/envs/futile/rollouts",
+                "{\"restart\":{},\"files\":[{\"application\":\"orders\",\"file\":\"a.yaml\",\"text\":\"port: 2\"}]}");
+
+        assertThat(response.statusCode()).isEqualTo(412);
+        assertThat(response.body()).contains("no instance of orders has opted in");
+        supervise("futile", "a");
+        assertThat(phaseAtEnd("futile", release("futile", 2, "\"restart\":{},")))
+                .isEqualTo("COMMITTED");
+    }
+
+    @Test
     void pendingRestarts_areWorkedThroughOneAtATime() throws Exception {
         startThree("pending");
         assertThat(phaseAtEnd("pending", release("pending", 2, ""))).isEqualTo("COMMITTED");

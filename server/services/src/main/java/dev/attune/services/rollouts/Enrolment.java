@@ -2,6 +2,10 @@ package dev.attune.services.rollouts;
 
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceScope;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.InstanceSpec;
 import dev.attune.rollout.coordinate.FleetCensus;
 import dev.attune.rollout.coordinate.InstanceChange;
 import dev.attune.rollout.coordinate.Transition;
@@ -73,6 +77,24 @@ final class Enrolment {
                 new TreeSet<>(Futures.await(silent(record)).value());
         if (!candidates.isEmpty()) candidates.removeAll(overridden.find(record));
         return candidates;
+    }
+
+    /** Fails with {@code FAILED_PRECONDITION} if instances read these files, and none of them can be restarted. Blocks. */
+    void requireRestartable(List<Coordinate> files) {
+        Selection readers = Selection.of(files.get(0).environment(), "").onlyAffectedBy(files);
+        var found = Futures.await(directory.query(readers, new InstanceQuery.Statuses(), ReadLevel.STALE));
+        List<InstanceSpec> instances = found.value().stream()
+                .flatMap(part -> Stream.of(part.result()))
+                .map(each -> each.spec().toSpec())
+                .toList();
+        // Instances in a crash loop may all be between two starts.
+        if (instances.isEmpty()
+                || !found.pending().isEmpty()
+                || instances.stream().anyMatch(InstanceSpec::canRestart)) return;
+        throw new AttuneException(
+                ErrorCode.FAILED_PRECONDITION,
+                "Nothing was published: no instance of " + instances.get(0).application()
+                        + " has opted in to restarts, so --restart would test nothing (expected: attune.restart.enabled=true in the application, or no --restart)");
     }
 
     /** Returns those of some instances that have work. Blocks. */

@@ -135,6 +135,10 @@ public final class RolloutOperations {
             ReleaseGate.AdmittedPlan plan = request.taken() == RolloutRequest.Taken.REFUSE
                     ? pipeline.admitRollout(view, batch)
                     : pipeline.admitDuringRollout(view, batch, false);
+            RestartPlan restarts = request.restarts();
+            if (restarts != null && restarts.isRequested())
+                dependencies.enrolment.requireRestartable(
+                        plan.files().stream().map(FileSnapshot::file).toList());
             RolloutRequest chosen = applyPolicy(request, plan);
             checkGuards(environment, load, chosen.guards(), checked);
             Set<Long> awaited = request.taken() == RolloutRequest.Taken.REFUSE ? Set.of() : plan.findRunningRollouts();

@@ -20,6 +20,7 @@ import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.Deadlines;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.Quorum;
+import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
@@ -156,8 +157,12 @@ public final class WriteRollouts {
     }
 
     private RolloutRecord createRecord(RolloutCounter counter, InstanceDelivery.Order order, RolloutPlan plan) {
-        RolloutRecord record = RolloutRecord.created(
-                counter.next(), plan, Phase.PENDING, order.plan().metadata().timeMillis());
+        long nowMillis = order.plan().metadata().timeMillis();
+        // The votes of a protected write were only in memory, and its rollout must know which instances are still
+        // starting.
+        RolloutRecord record = plan.kind() == RolloutKind.PROTECTED_WRITE
+                ? RolloutRecord.createdToVote(counter.next(), plan, nowMillis)
+                : RolloutRecord.created(counter.next(), plan, Phase.PENDING, nowMillis);
         memory.requireRoom(MemoryPool.SMALL_BYTES + RolloutSizes.estimateRecord(record));
         return record;
     }

@@ -101,6 +101,15 @@ final class CanaryRuleVoteTest extends VotingFixture {
     }
 
     @Test
+    void ruleThatCannotBeTested_saysSo() {
+        connectIn("east", new Pool());
+        connectIn("west", new Pool());
+        ok("environment protect " + environment);
+
+        assertThat(ok(set("-f 2.properties --label zone=east"))).contains("no canary: ", "applied on 1 of 1");
+    }
+
+    @Test
     void changeRequest_isVotedOn() {
         connectIn("east", new Pool());
         ok(set("-f bad.properties --submit -m trial"));

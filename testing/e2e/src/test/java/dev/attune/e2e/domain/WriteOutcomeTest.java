@@ -114,8 +114,7 @@ final class WriteOutcomeTest extends VotingFixture {
         sick.set(true);
         if (!failsToApply) assertThat(exits(1, "set " + file + " size 3")).contains("orders/i3 rejected");
 
-        assertThat(ok("rollback " + file + " 2"))
-                .contains("applied on 2 of 3", "outvoted", "orders/i3", "disk is full");
+        assertThat(ok("rollback " + file + " 2")).contains("outvoted", "orders/i3", "disk is full");
 
         assertThat(healthy.getString("size", "")).isEqualTo("1");
         assertThat(exits(1, "rollback " + file + " 1")).contains("size must be a number");

@@ -97,7 +97,7 @@ final class ProtectedEnvironmentIT {
         String file = awaitBusy("ruled");
 
         assertThat(attune.refused(
-                        "status=500\nbanner=welcome\nfeature=true\n", "canary", "set", file, "trial", "-f", "-"))
+                        "status=302\nbanner=welcome\nfeature=true\n", "canary", "set", file, "trial", "-f", "-"))
                 .contains(STAGE, "was rolled back", "stopped on the canary ruled/");
         assertThat(harmed).filteredOn(each -> each.startsWith("ruled/")).hasSize(1);
         assertThat(ok("canary list " + file)).doesNotContain("trial");
@@ -145,6 +145,20 @@ final class ProtectedEnvironmentIT {
         assertThat(output).contains("was rolled back", "no connection", "To test it again");
         String advice = StoredReasons.findRepeatCommand(output.strip()).orElseThrow();
         assertThat(ok(advice.substring("attune ".length()))).contains(STAGE);
+        assertThat(ok("get " + file)).contains("banner=hello");
+    }
+
+    @Test
+    @OnlyInLongRun
+    void instanceThatIsStillStarting_doesNotRollAWriteBack() {
+        start("slow", 2);
+        String file = awaitBusy("slow");
+        Config.Registration starting =
+                client.config(InstanceSpec.of("late", "prod", "slow")).hold();
+
+        try (starting) {
+            assertThat(ok("set " + file + " banner hello")).contains(STAGE, "slow/late dropped out");
+        }
         assertThat(ok("get " + file)).contains("banner=hello");
     }
 

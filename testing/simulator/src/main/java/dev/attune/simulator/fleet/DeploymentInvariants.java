@@ -85,6 +85,13 @@ final class DeploymentInvariants {
             originals = Set.copyOf(rollout.targets().keySet());
             canaries.clear();
         }
+        // A vote shows which pods are starting, so only the others count from then on.
+        if (phase == Phase.CAN_COMMIT && record.phase() == Phase.STAGE)
+            originals = pods.stream()
+                    .filter(each -> each.image() != PodImage.BROKEN)
+                    .map(Instance::ref)
+                    .filter(originals::contains)
+                    .collect(Collectors.toSet());
         phase = record.phase();
         rollout.targets().keySet().stream().filter(rollout::isCanary).forEach(canaries::add);
         if (phase == Phase.DO_COMMIT) servingAtSwitch = listServing();

@@ -147,8 +147,10 @@ final class NacosReleaseGateTest {
 
         assertThat(publish("list.yaml&betaIps=10.0.0.1", "", "pw: '{secret}hunter3'"))
                 .isEqualTo(OK);
-        assertThat(publish("list.yaml", "", "pw: hunter3")).contains("repeats a secret");
-        assertThat(publish("list.yaml&betaIps=10.0.0.1", "", "other: hunter3")).contains("repeats a secret");
+        assertThat(publish("list.yaml", "", "other: hunter3")).contains("repeats a secret");
+        assertThat(publish("list.yaml&betaIps=10.0.0.1", "", "a: 1 # hunter3")).contains("repeats a secret");
+        assertThat(publish("list.yaml", "", "pw: hunter3")).isEqualTo(OK);
+        assertThat(readStored("list.yaml")).doesNotContain("hunter3");
     }
 
     @Test

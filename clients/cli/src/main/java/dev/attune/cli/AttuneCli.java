@@ -24,6 +24,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParseResult;
@@ -119,7 +120,7 @@ public final class AttuneCli {
         } else if (failure instanceof IllegalArgumentException) {
             exit = ExitCode.USAGE;
             code = "INVALID_ARGUMENT";
-        } else if (failure instanceof InterruptedException) {
+        } else if (failure instanceof InterruptedException || failure instanceof CancellationException) {
             exit = ExitCode.INTERRUPTED;
             code = "INTERRUPTED";
         } else {

@@ -2,6 +2,8 @@ package dev.attune.cli.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.rollouts.ProtectedWrites;
+import dev.attune.api.rollouts.RolloutInfo;
+import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.output.ApiResponse;
@@ -33,6 +35,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -67,6 +70,7 @@ public final class ApiClient {
     private OptionalLong votes = OptionalLong.empty();
     private OptionalLong write = OptionalLong.empty();
     private boolean retries = true;
+    private Cancellation cancellation = new Cancellation(never -> {});
     private Consumer<CodedWarning> warnings = warning -> {};
 
     /** Sends one request and blocks, as {@link HttpClient#send} does. */
@@ -112,6 +116,12 @@ public final class ApiClient {
     /** Makes this client pass on the coded warnings of all responses. */
     public ApiClient reportWarningsTo(Consumer<CodedWarning> receiver) {
         warnings = receiver;
+        return this;
+    }
+
+    /** Lets the user cancel the writes of this client. */
+    public ApiClient cancelledBy(Cancellation user) {
+        cancellation = user;
         return this;
     }
 
@@ -174,6 +184,53 @@ public final class ApiClient {
 
     /** Sends a request and returns the response as a stream. The caller closes the body. */
     public HttpResponse<InputStream> send(ApiRequest request) {
+        Optional<String> environment = request.path().findEnvironment();
+        if (request.method().equals("GET") || environment.isEmpty()) return sendAttempts(request, () -> {});
+        cancellation.begin();
+        try {
+            HttpResponse<InputStream> response = sendAttempts(request, cancellation::requireNotRequested);
+            // The command that follows such a rollout cancels it.
+            if (cancellation.isRequested()
+                    && write.isPresent()
+                    && !request.path().mayStartRollout())
+                throw Cancellation.describeAsTooLate(environment.get(), write.getAsLong());
+            return response;
+        } finally {
+            cancellation.end();
+        }
+    }
+
+    /** Ends the command if the user has asked to cancel the write that this rollout delivers. Stages go on, because they can take hours. */
+    public void cancelIfRequested(RolloutResponse rollout) {
+        if (!cancellation.isRequested()) return;
+        RolloutInfo info = rollout.info();
+        String watch = "The write goes on. To follow it, run: attune rollout watch "
+                + nameRollout(info.environment(), info.number());
+        if (!info.progress().ended() && info.plan().stages() != null && !CanaryProgress.isProtected(rollout))
+            throw new CancellationException(watch);
+        ApiPath path = ApiPath.environment(info.environment()).resolve("rollouts", info.number());
+        try {
+            sendAttempts(ApiRequest.of("POST", path.resolve("cancel")), () -> {})
+                    .body()
+                    .close();
+        } catch (IOException | AttuneException e) {
+            RolloutInfo.Progress now =
+                    get(path, RolloutResponse.class).body().info().progress();
+            if (now.phase().matches("ABORT.*|ROLL.*_BACK"))
+                throw new CancellationException("The write was stopped: " + now.reason());
+            if (e instanceof AttuneException refusal && refusal.code() == ErrorCode.FAILED_PRECONDITION)
+                throw Cancellation.describeAsTooLate(info.environment(), rollout.write());
+            throw new CancellationException("Could not cancel: " + e.getMessage() + "\n" + watch);
+        }
+        cancellation.requireNotRequested();
+    }
+
+    /** Returns whether the last request that was no read has stored a write. */
+    public boolean hasStoredWrite() {
+        return write.isPresent();
+    }
+
+    private HttpResponse<InputStream> sendAttempts(ApiRequest request, Runnable beforeAttempt) {
         long startNanos = System.nanoTime();
         long deadline = startNanos + connection.timeout().toNanos();
         long latestDeadline = startNanos + connection.timeout().toNanos() * BULK_TIMEOUT_FACTOR;
@@ -187,6 +244,7 @@ public final class ApiClient {
                 if (!retries) break;
                 pause(failure);
             }
+            beforeAttempt.run();
             tries++;
             long sentNanos = System.nanoTime();
             try {

@@ -4,6 +4,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The path and query of a REST resource. Immutable. It percent-encodes every segment and value, so callers pass plain text. */
@@ -70,6 +71,17 @@ public final class ApiPath {
     boolean isBulk() {
         return path.matches("/api/v1/envs/[^/]+/(sources/|changes/|promote|compare).*")
                 || path.matches("/api/v1/(users|login/password).*");
+    }
+
+    /** Returns the environment that the resource belongs to, if any. */
+    Optional<String> findEnvironment() {
+        String[] segments = path.split("/", -1);
+        return segments.length > 5 && segments[3].equals("envs") ? Optional.of(segments[4]) : Optional.empty();
+    }
+
+    /** Returns whether the body of the response may name a new rollout. */
+    boolean mayStartRollout() {
+        return path.matches("/api/v1/envs/[^/]+/(rollouts|promote|changes/[^/]+/rollout)");
     }
 
     /** Returns whether a write to this resource may wait for the vote of the instances. */

@@ -79,6 +79,7 @@ final class RunningWrite {
                 RolloutResponse rollout =
                         client.get(next, RolloutResponse.class).body();
                 RolloutInfo.Progress progress = rollout.info().progress();
+                client.cancelIfRequested(rollout);
                 if (progress.ended()) return rollout;
                 String now = describeRestarts(rollout);
                 if (!now.isEmpty() && !now.equals(shown)) messages.accept(now);

@@ -3,6 +3,7 @@ package dev.attune.cli.process;
 import dev.attune.cli.output.Terminal;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -25,6 +26,14 @@ public final class TerminationSignal {
                     terminal.say("attune: stopped by SIGTERM");
                     System.exit(0);
                 }));
+    }
+
+    /** Passes Ctrl-C to {@code cancel} from now on. If that returns false, the process ends as usual. */
+    public static void cancelOnInterrupt(Terminal terminal, BooleanSupplier cancel) {
+        handle("INT", () -> {
+            if (cancel.getAsBoolean()) terminal.say("\ncancelling; press Ctrl-C again to quit without waiting");
+            else System.exit(130);
+        });
     }
 
     /** Runs {@code action} on a new thread whenever this process receives the signal {@code name}. */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record WriteStop(
         @JsonPropertyDescription(
-                        "person, override (another rollout), source (it has other values now), guard, failure or rejection (of an instance), untested or inconclusive")
+                        "person, cancel (by the writer), override (another rollout), source (it has other values now), guard, failure or rejection (of an instance), untested or inconclusive")
                 String cause,
         @JsonPropertyDescription("Whose command or write has stopped it. Absent if Attune has.") @Nullable String by,
         @JsonPropertyDescription("The applications that made it fail, if they are known.") @Nullable List<String> harmed,

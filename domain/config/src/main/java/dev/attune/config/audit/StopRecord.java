@@ -13,6 +13,8 @@ public record StopRecord(Cause cause, String by, List<String> harmed, Repetition
     public enum Cause {
         /** An abort, or a write that replaces it. */
         PERSON,
+        /** The writer has taken it back, and may send it again. */
+        CANCEL,
         /** A rollout that takes over. */
         OVERRIDE,
         GUARD,

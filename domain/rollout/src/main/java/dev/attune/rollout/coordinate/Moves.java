@@ -1,5 +1,7 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Strategy;
@@ -61,6 +63,9 @@ final class Moves {
         if (record.phase() == Phase.QUEUED || record.kind() == RolloutKind.RESTART)
             return new Transition.Move(record.movedTo(Phase.ABORTED, why, now), List.of(), false, cause);
         boolean switched = record.phase() == Phase.DO_COMMIT || record.kind() == RolloutKind.PUBLISHED_WRITE;
+        if (switched && cause == StopCause.CANCEL)
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION, "It is too late to cancel: the write has gone to all instances.");
         if (!switched && record.phase() != Phase.STAGE)
             return new Transition.Move(record.movedTo(Phase.ABORTING, why, now), List.of(), false, cause);
         List<PointerMove> pointers = new ArrayList<>();

@@ -27,7 +27,7 @@ public record RolloutControl(Kind kind, String author, String reason, StopCause 
 
     /** Returns the reason to store in the record: {@code word by author: reason}. */
     String formatReason(String word) {
-        return word + " by " + describeAuthor();
+        return (cause == StopCause.CANCEL ? "cancelled" : word) + " by " + describeAuthor();
     }
 
     String describeAuthor() {

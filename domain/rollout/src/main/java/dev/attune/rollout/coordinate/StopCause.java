@@ -13,6 +13,8 @@ import java.util.Set;
 public enum StopCause {
     /** An abort, or a write that replaces it. */
     PERSON,
+    /** The writer no longer wants it now, which says nothing about the release. */
+    CANCEL,
     /** A rollout that takes over, and may keep some of its values on purpose. */
     OVERRIDE,
     GUARD,

@@ -130,6 +130,7 @@ final class AuditedRoutesTest {
             Map.entry("resumeRollout", "rollout.resume"),
             Map.entry("promoteRollout", "rollout.stage"),
             Map.entry("abortRollout", "rollout.rolling-back"),
+            Map.entry("cancelRollout", "rollout.rolling-back"),
             Map.entry("pausePolicy", "tune.pause"),
             Map.entry("resumePolicy", "tune.resume"),
             Map.entry("pinKey", "tune.pin"),
@@ -339,6 +340,12 @@ final class AuditedRoutesTest {
                     .until(() -> as.json("GET", one, "").get("phase").asText().equals("STAGE"));
             for (String command : List.of("pause", "resume", "promote", "abort"))
                 as.done("POST", one + "/" + command, "");
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> as.json("GET", one, "").get("ended").asBoolean());
+            String next = all + "/" + as.json("POST", all, body).get("number").asText();
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> as.json("GET", next, "").get("phase").asText().equals("STAGE"));
+            as.done("POST", next + "/cancel", "");
             as.done("PUT", "/api/v1/envs/staged/apps/stock/files/app.yaml", "a: 1\n");
             as.done("POST", "/api/v1/envs/staged/apps/stock/restart", "{}");
         }

@@ -122,6 +122,7 @@ final class MoveRecorder {
     private StopRecord toStop(StopCause cause, String by) {
         return switch (cause) {
             case PERSON -> StopRecord.of(Cause.PERSON, by);
+            case CANCEL -> StopRecord.of(Cause.CANCEL, by);
             case OVERRIDE -> StopRecord.of(Cause.OVERRIDE, by);
             case SOURCE -> StopRecord.of(Cause.SOURCE, by);
             case INCONCLUSIVE -> StopRecord.of(Cause.INCONCLUSIVE, "");

@@ -80,6 +80,12 @@ public final class RolloutRoutes implements Routes {
         command(table, RolloutControl.Kind.RESUME, "resumeRollout", "Goes on.");
         command(table, RolloutControl.Kind.PROMOTE, "promoteRollout", "Begins the next stage at once.");
         command(table, RolloutControl.Kind.ABORT, "abortRollout", "Ends it with the former releases.");
+        table.add(
+                Route.post(ONE + "/cancel", Permission.PUBLISH, "cancelRollout", this::cancel)
+                        .needs(Verb.RELEASE)
+                        .returns(200, RolloutInfo.class)
+                        .summary(
+                                "Ends it unless it has gone to all instances. Unlike after an abort, a pipeline may send the same values again."));
     }
 
     private void command(RouteTable table, RolloutControl.Kind kind, String operation, String summary) {
@@ -99,6 +105,11 @@ public final class RolloutRoutes implements Routes {
                 .needs(Verb.RELEASE)
                 .returns(200, RolloutInfo.class)
                 .summary(summary));
+    }
+
+    private Reply cancel(Request request) {
+        return Reply.json(
+                200, RolloutJson.record(rollouts.cancel(request.principal(), environment(request), number(request))));
     }
 
     private RolloutRecord start(Request request) {

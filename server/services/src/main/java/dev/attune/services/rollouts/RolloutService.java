@@ -8,6 +8,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.coordinate.RolloutControl;
+import dev.attune.rollout.coordinate.StopCause;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.record.InstanceRef;
@@ -118,6 +119,18 @@ public final class RolloutService {
                             + environment + " " + next,
                     e);
         }
+    }
+
+    /**
+     * Ends a rollout without a stopped edit, so that the same write can be sent again. Fails with {@code FAILED_PRECONDITION} if it has gone to
+     * all instances, or has been stopped.
+     */
+    RolloutRecord cancel(Principal caller, String environment, long number) {
+        requireAllowed(caller, Verb.RELEASE, environment, number);
+        return rollouts.command(
+                environment,
+                number,
+                new RolloutControl(RolloutControl.Kind.ABORT, caller.name(), "", StopCause.CANCEL));
     }
 
     /** A pipeline replaces its rollout for each new commit, so the number that somebody saw may be outdated. */

@@ -19,8 +19,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import javax.net.ssl.SSLSession;
 
 /** Passes the CLI's requests to a node without a socket. */
@@ -99,6 +102,13 @@ record NodeTransport(InMemoryNode node, String caller) implements ApiClient.Tran
     }
 
     static Response runCommand(InMemoryNode node, Path directory, String caller, String[] arguments) {
+        return runCommand(directory, arguments, context -> new NodeTransport(node, caller));
+    }
+
+    /** @param transports returns the transport of each client that the command creates */
+    static Response runCommand(
+            Path directory, String[] arguments, Function<CommandContext, ApiClient.Transport> transports) {
+        AtomicReference<CommandContext> created = new AtomicReference<>();
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream stream = new PrintStream(output, true, StandardCharsets.UTF_8);
         GlobalOptions options = new GlobalOptions();
@@ -113,8 +123,9 @@ record NodeTransport(InMemoryNode node, String caller) implements ApiClient.Tran
                         "HOME",
                         directory.toString()),
                 directory,
-                (connection, messages) -> new ApiClient(connection, messages, new NodeTransport(node, caller)));
-
+                (connection, messages) ->
+                        new ApiClient(connection, messages, transports.apply(Objects.requireNonNull(created.get()))));
+        created.set(context);
         int exit = CommandTree.createFor(arguments, context, options)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler((failure, line, parsed) -> {

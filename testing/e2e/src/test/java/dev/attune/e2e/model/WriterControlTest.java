@@ -2,14 +2,17 @@ package dev.attune.e2e.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that a writer can combine edits, and can cancel a write. */
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WriterControlTest {
     private static final String SHOP = "/apps/shop/files/app.yaml";
     private static final String FIRST = "status: 200\npool: 5\nhosts: [a, b, c, d, e, f, g, h, i, j, k]\nx=y: 1\n";
@@ -97,7 +101,7 @@ class WriterControlTest {
 
     @Test
     void severalKeysInAProtectedEnvironment_getOneTest() {
-        send("PUT", "/settings", "{\"protect\": true}");
+        protect();
         send(
                 "POST",
                 SHOP + "/keys",
@@ -105,10 +109,97 @@ class WriterControlTest {
                 {"edits": [{"key": "status", "value": "201"}, {"key": "pool", "remove": true}]}""");
 
         assertThat(read()).isEqualTo(FIRST);
-        assertThat(Json.tree(Bytes.utf8(send("GET", "/rollouts/1", ""))).path("tests"))
-                .hasSize(1);
+        assertThat(readRollout(1).path("tests")).hasSize(1);
         send("POST", "/rollouts/1/promote", "");
         assertThat(read()).contains("status: 201").doesNotContain("pool");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "set prod/shop/app.yaml status=201",
+                "release prod --set shop/app.yaml:status=201",
+                "apply prod/shop FOLDER"
+            })
+    void ctrlCDuringTheTest_endsTheWrite_andAPipelineMaySendItAgain(String command) throws Exception {
+        Path folder = Files.createTempDirectory(directory, "source");
+        Files.writeString(folder.resolve("app.yaml"), FIRST.replace("200", "201"));
+        protect();
+
+        Response response = runAndInterrupt(command.replace("FOLDER", folder.toString()), "GET .*/rollouts/1");
+
+        assertThat(response.text()).contains("The write was cancelled.");
+        assertThat(readRollout(1).path("phase").asText()).isEqualTo("ROLLED_BACK");
+        assertThat(readRollout(1).path("stop").toString()).isEqualTo("{\"cause\":\"cancel\",\"by\":\"ann\"}");
+        assertThat(read()).isEqualTo(FIRST);
+        assertThat(node.listStopped(App.SHOP)).isEmpty();
+
+        send("PUT", "/settings", "{\"protect\": false}");
+        run("apply prod/shop " + folder).requireSuccess();
+        assertThat(read()).contains("status: 201");
+    }
+
+    @Test
+    void ctrlCWhileTheWriteIsSent_cancelsItsTest() {
+        protect();
+
+        assertThat(runAndInterrupt("set prod/shop/app.yaml status=201", "PUT .*")
+                        .text())
+                .contains("The write was cancelled.");
+        assertThat(readRollout(1).path("phase").asText()).isEqualTo("ROLLED_BACK");
+    }
+
+    @Test
+    void ctrlCWhileTheWriteWaits_storesNothing() {
+        protect();
+        node.send("ben", "PUT", SHOP + "/keys/pool", "6").requireSuccess();
+
+        assertThat(runAndInterrupt("set prod/shop/app.yaml status=201", "PUT .*")
+                        .text())
+                .contains("The write was cancelled.");
+
+        send("POST", "/rollouts/1/promote", "");
+        assertThat(read()).contains("status: 200", "pool: 6");
+        assertThat(node.send("ann", "GET", "/rollouts/2", "").succeeded()).isFalse();
+    }
+
+    @Test
+    void ctrlCAfterTheRelease_saysThatItIsTooLate() {
+        assertThat(runAndInterrupt("set prod/shop/app.yaml status=201", "PUT .*")
+                        .text())
+                .containsPattern("too late to cancel.*attune undo prod --write \\d+");
+        assertThat(read()).contains("status: 201");
+    }
+
+    @Test
+    void cancelWhileAllInstancesGetTheWrite_isRefused() {
+        protect();
+        send("PUT", SHOP + "/keys/status", "201");
+        node.stopSettling();
+        send("POST", "/rollouts/1/promote", "");
+
+        assertThat(node.send("ann", "POST", "/rollouts/1/cancel", "").text()).contains("too late to cancel");
+        node.settle();
+        assertThat(readRollout(1).path("phase").asText()).isEqualTo("COMMITTED");
+    }
+
+    /** Presses Ctrl-C during the first request whose method and path match. */
+    private Response runAndInterrupt(String command, String during) {
+        Response response = NodeTransport.runCommand(directory, command, context -> (request, body) -> {
+            if ((request.method() + " " + request.uri().getPath()).matches(during))
+                context.cancellation().request();
+            return new NodeTransport(node, "ann").send(request, body);
+        });
+        assertThat(response.succeeded()).isFalse();
+        return response;
+    }
+
+    private void protect() {
+        send("PUT", "/settings", "{\"protect\": true}");
+    }
+
+    private JsonNode readRollout(int number) {
+        return Json.tree(Bytes.utf8(send("GET", "/rollouts/" + number, "")));
     }
 
     private Response run(String command) {

@@ -47,8 +47,18 @@ final class RolloutView {
         this.lines = lines;
     }
 
-    /** Waits until the rollout ends, and returns the exit code. */
+    /** Waits until the rollout ends, and returns the exit code. Ctrl-C cancels only a write that the client has just stored. */
     int follow(ApiClient client) throws InterruptedException {
+        if (!client.hasStoredWrite()) return poll(client);
+        context.cancellation().begin();
+        try {
+            return poll(client);
+        } finally {
+            context.cancellation().end();
+        }
+    }
+
+    private int poll(ApiClient client) throws InterruptedException {
         long silentSince = System.nanoTime();
         ApiPath next = path;
         while (true) {
@@ -59,6 +69,7 @@ final class RolloutView {
                 next = path.query("wait", 1).query("after", progress.step());
                 silentSince = System.nanoTime();
                 show(response);
+                if (client.hasStoredWrite()) client.cancelIfRequested(response.body());
                 if (!progress.ended()) continue;
                 reportWarnings(context, response.body());
                 if (context.json() && !lines) context.terminal().print(CliJson.pretty(response.json()));

@@ -2,6 +2,7 @@ package dev.attune.cli.command.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.cli.api.ApiClient;
+import dev.attune.cli.api.Cancellation;
 import dev.attune.cli.api.Connection;
 import dev.attune.cli.api.ConnectionSettings;
 import dev.attune.cli.api.EndpointProxy;
@@ -13,6 +14,7 @@ import dev.attune.cli.output.SafeText;
 import dev.attune.cli.output.Table;
 import dev.attune.cli.output.Terminal;
 import dev.attune.cli.output.WarningLog;
+import dev.attune.cli.process.TerminationSignal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,6 +35,7 @@ public final class CommandContext {
     private final BiFunction<Connection, Consumer<String>, ApiClient> clients;
     private volatile @Nullable Connection cachedConnection;
     private volatile boolean foundNothing;
+    private volatile Cancellation cancellation;
 
     public CommandContext(
             GlobalOptions options, Terminal terminal, Map<String, String> environment, Path workingDirectory) {
@@ -52,12 +55,17 @@ public final class CommandContext {
         this.warnings = new WarningLog(terminal);
         this.environment = environment;
         this.workingDirectory = workingDirectory;
+        // A pipeline may cancel a job with SIGINT, and its write must go on.
+        this.cancellation = new Cancellation(each -> {
+            if (terminal.interactive()) TerminationSignal.cancelOnInterrupt(terminal, each::request);
+        });
     }
 
     /** Returns a context that prints to another terminal. */
     public CommandContext withTerminal(Terminal other) {
         var copy = new CommandContext(options, other, environment, workingDirectory, clients);
         copy.cachedConnection = cachedConnection;
+        copy.cancellation = cancellation;
         return copy;
     }
 
@@ -67,6 +75,10 @@ public final class CommandContext {
 
     public Terminal terminal() {
         return terminal;
+    }
+
+    public Cancellation cancellation() {
+        return cancellation;
     }
 
     public WarningLog warnings() {
@@ -118,7 +130,9 @@ public final class CommandContext {
 
     /** Creates a client for {@link #connection()}. */
     public ApiClient client() {
-        return clients.apply(connection(), message -> terminal().say(message)).reportWarningsTo(warnings::add);
+        return clients.apply(connection(), message -> terminal().say(message))
+                .reportWarningsTo(warnings::add)
+                .cancelledBy(cancellation);
     }
 
     public boolean json() {

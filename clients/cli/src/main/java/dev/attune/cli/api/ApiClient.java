@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
@@ -219,7 +220,7 @@ public final class ApiClient {
             if (now.phase().matches("ABORT.*|ROLL.*_BACK"))
                 throw new CancellationException("The write was stopped: " + now.reason());
             if (e instanceof AttuneException refusal && refusal.code() == ErrorCode.FAILED_PRECONDITION)
-                throw Cancellation.describeAsTooLate(info.environment(), rollout.write());
+                throw Cancellation.describeAsTooLate(info.environment(), Objects.requireNonNull(rollout.write()));
             throw new CancellationException("Could not cancel: " + e.getMessage() + "\n" + watch);
         }
         cancellation.requireNotRequested();

@@ -166,6 +166,7 @@ final class AuditedRoutesTest {
             "receiveAlerts",
             "listDraftKeys",
             "compareDraft",
+            "maskDraft",
             "editDraft",
             "editJsonDraft",
             "editPolicyDraft",

@@ -2,6 +2,7 @@ package dev.attune.services.pipeline;
 
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.config.format.InvalidDocumentException;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.AttuneException;
@@ -9,6 +10,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
+import dev.attune.model.text.TextFile;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
@@ -23,6 +25,8 @@ import java.util.function.Predicate;
 
 /** Takes the steps of a write except its commit, and reports what it would do. Thread-safe; blocks. */
 public final class DryRuns {
+    private static final String NEW_SECRET = SecretSyntax.ENCRYPTED_START + "1.new.new~new}";
+
     private final BatchAdmitter admitter;
     private final WritePipeline pipeline;
     private final Transactions transactions;
@@ -107,6 +111,18 @@ public final class DryRuns {
                 return preview.describeRefusal(e);
             }
         });
+    }
+
+    /** Returns the text of a content with a stand-in for each value that its release would encrypt; empty if there is none. */
+    public Optional<String> maskNewSecrets(Coordinate file, Bytes content, ReleaseMetadata metadata) {
+        Bytes next = transactions
+                .run(view -> admitter.parser.parse(admitter.read(view, file), null, content, metadata))
+                .bytes();
+        if (next.equals(content)) return Optional.empty();
+        Set<String> given = Set.copyOf(SecretSyntax.findEncrypted(TextFile.shown(content)));
+        return Optional.of(SecretSyntax.ENCRYPTED
+                .matcher(TextFile.shown(next))
+                .replaceAll(each -> given.contains(each.group()) ? each.group() : NEW_SECRET));
     }
 
     /** Returns the instances that these moves would miss, and the tuning that they would end. */

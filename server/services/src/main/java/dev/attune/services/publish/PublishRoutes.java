@@ -5,6 +5,7 @@ import static dev.attune.api.ApiValues.emptyToNull;
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
 import dev.attune.api.drafts.KeyEditsRequest;
+import dev.attune.api.drafts.MaskedDraft;
 import dev.attune.api.files.FileRollbackPlan;
 import dev.attune.api.files.PublishResponse;
 import dev.attune.config.edit.KeyEdit;
@@ -74,6 +75,13 @@ public final class PublishRoutes implements Routes {
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .accepts(KeyEditsRequest.class)
                 .summary("Set or remove several keys in one write."));
+        table.add(FileRequests.onFile(
+                        Route.post(FILE + "/draft/masked", Permission.PUBLISH, "maskDraft", this::maskDraft))
+                .body(FileService.TEXT_BYTES_MAX)
+                .needs(Verb.EDIT)
+                .accepts("application/octet-stream")
+                .returns(200, MaskedDraft.class)
+                .summary("Hides the values of a content that its release would encrypt. Releases nothing."));
         table.add(WriteRequests.delivering(WriteRequests.publishing(
                         Route.post(FILE + "/rollback", Permission.PUBLISH, "rollbackFile", this::rollback)))
                 .query("to", "number of the release whose text becomes current again")
@@ -148,6 +156,12 @@ public final class PublishRoutes implements Routes {
 
     private Reply removeKey(Request request) {
         return published(write(request, List.of(readKeyEdit(request, null))));
+    }
+
+    private Reply maskDraft(Request request) {
+        Optional<String> text =
+                publisher.maskNewSecrets(request.principal(), FileRequests.coordinate(request), request.body());
+        return Reply.json(200, new MaskedDraft(text.orElse(null)));
     }
 
     private static long readTarget(Request request) {

@@ -34,6 +34,7 @@ import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -147,6 +148,12 @@ public final class PublishService {
     public CheckResult check(Principal caller, Coordinate file, Bytes content, long base) {
         caller.require(file, Verb.EDIT);
         return dryRuns.preview(file, content, base, WriteOptions.because("").toMetadata(caller, file, clock));
+    }
+
+    /** See {@link DryRuns#maskNewSecrets}. */
+    Optional<String> maskNewSecrets(Principal caller, Coordinate file, Bytes content) {
+        caller.require(file, Verb.EDIT);
+        return dryRuns.maskNewSecrets(file, content, WriteOptions.because("").toMetadata(caller, file, clock));
     }
 
     /** Notes the files that a deletion leaves without their schema; see {@link DependencyCheck}. */

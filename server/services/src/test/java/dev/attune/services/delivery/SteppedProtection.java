@@ -45,6 +45,9 @@ public final class SteppedProtection implements InstanceDelivery {
     /** The applications that the leader finds in an incident. */
     public final Map<String, TrafficSurvey.Failure> incidents = new ConcurrentHashMap<>();
 
+    /** Makes a write report its rollout or its wait, as in the product. The test must then end the wait. */
+    public volatile boolean reportsWaits;
+
     private final Keyspace keyspace;
     private final Set<Long> renewed = ConcurrentHashMap.newKeySet();
     private final InstanceDelivery delivery;
@@ -81,6 +84,7 @@ public final class SteppedProtection implements InstanceDelivery {
 
     @Override
     public PreparedWrite prepare(StoreView view, Order order) {
+        if (reportsWaits) return delivery.prepare(view, order);
         PreparedWrite write = failAtOnce(() -> delivery.prepare(view, order));
         PreparedWrite.Committer committer = write.committer();
         if (committer == null) return write;

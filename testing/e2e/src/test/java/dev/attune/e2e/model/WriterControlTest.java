@@ -167,7 +167,7 @@ class WriterControlTest {
     void ctrlCAfterTheRelease_saysThatItIsTooLate() {
         assertThat(runAndInterrupt("set prod/shop/app.yaml status=201", "PUT .*")
                         .text())
-                .containsPattern("too late to cancel.*attune undo prod --write \\d+");
+                .containsPattern("too late to cancel.*attune rollback prod --write \\d+");
         assertThat(read()).contains("status: 201");
     }
 
@@ -185,6 +185,7 @@ class WriterControlTest {
 
     /** Presses Ctrl-C during the first request whose method and path match. */
     private Response runAndInterrupt(String command, String during) {
+        node.protection.reportsWaits = true;
         Response response = NodeTransport.runCommand(directory, command, context -> (request, body) -> {
             if ((request.method() + " " + request.uri().getPath()).matches(during))
                 context.cancellation().request();

@@ -1,6 +1,6 @@
-import type { JsonDraftRequest, JsonDraftResponse } from "./generated";
+import type { JsonDraftRequest, JsonDraftResponse, MaskedDraft } from "./generated";
 import { useMemo } from "preact/hooks";
-import { decodeContent, fromContentBody, toContentBody, type Content } from "../text/content";
+import { decodeContent, encodeContent, fromContentBody, toContentBody, type Content } from "../text/content";
 import { t } from "../i18n/words";
 import { api, call, read, readIfExists } from "./http";
 import { useReading, type Live } from "./live";
@@ -114,6 +114,13 @@ export function parseKeys(file: Coordinate, content: Content, signal?: AbortSign
     body: toContentBody(content),
     signal,
   });
+}
+
+/** Returns the content without the plaintext that its release would encrypt, only to be shown; `undefined` if it has none. */
+export async function maskNewSecrets(file: Coordinate, content: Content, signal?: AbortSignal): Promise<Content | undefined> {
+  const options = { query: { cluster: file.cluster }, body: encodeContent(content), signal };
+  const { text } = await call<MaskedDraft>("POST", `${filePath(file)}/draft/masked`, options);
+  return text === undefined ? undefined : { ...content, text };
 }
 
 /** Has the server edit content by key. Nothing is stored. */

@@ -1732,6 +1732,10 @@ export interface components {
             /** @description Ends with a slash. Absent if the node has no --manual-url. */
             url?: string;
         };
+        MaskedDraft: {
+            /** @description Only to be shown: each such value is replaced by an invalid ciphertext. Absent if the content has none. */
+            text?: string;
+        };
         MemberInfo: {
             id: string;
             /** @description voter, learner or witness */
@@ -3187,7 +3191,7 @@ export interface components {
             withdrawn: string[];
         };
         WriteStop: {
-            /** @description person, override (another rollout), source (it has other values now), guard, failure or rejection (of an instance), untested or inconclusive */
+            /** @description person, cancel (by the writer), override (another rollout), source (it has other values now), guard, failure or rejection (of an instance), untested or inconclusive */
             cause: string;
             /** @description Whose command or write has stopped it. Absent if Attune has. */
             by?: string;
@@ -3409,6 +3413,7 @@ export type LoginResponse = components['schemas']['LoginResponse'];
 export type LoginStart = components['schemas']['LoginStart'];
 export type ManagedPath = components['schemas']['ManagedPath'];
 export type ManualInfo = components['schemas']['ManualInfo'];
+export type MaskedDraft = components['schemas']['MaskedDraft'];
 export type MemberInfo = components['schemas']['MemberInfo'];
 export type MemberList = components['schemas']['MemberList'];
 export type MemberReport = components['schemas']['MemberReport'];

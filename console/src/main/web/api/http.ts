@@ -1,8 +1,10 @@
 import { Store } from "../state/store";
 import { BASE } from "./base";
-import type { components } from "./generated";
+import type { CodedWarning } from "./generated";
+import { Submission } from "./submissions";
+import type { Rollout } from "./types";
 
-type RolloutInfo = components["schemas"]["RolloutInfo"];
+
 
 /** What the API said instead of an answer. */
 export class Problem extends Error {
@@ -46,6 +48,8 @@ export interface RequestOptions {
   raw?: boolean;
   /** Receives the warning without a code of a successful response, which is then not added to `writeWarnings`. */
   onWarning?: (warning: string) => void;
+  /** Marks a request whose response is a new rollout. If that tests a write, its outcome is reported later. */
+  startsRollout?: true;
   /** Marks a request that stores nothing, and receives all its warnings. */
   onPreview?: (warnings: string[]) => void;
 }
@@ -72,16 +76,26 @@ const WITHOUT_EFFECT = /\/(check|dry-run|draft\/\w+|flags\/evaluate|tune\/backte
 /** The warnings of writes, until the user dismisses them. */
 export const writeWarnings = new Store<string[]>([]);
 
-/** What the write of a protected environment waits for: its turn, or the canary of its rollout. */
-export const writeProgress = new Store<"turn" | number | undefined>(undefined);
+/** The warnings of the reads on the screen, by their reader and URL. */
+export const readWarnings = new Store<{ reader: AbortSignal; url: string; texts: string[] }[]>([]);
 
-function parseWarnings(header: string): string[] {
+function parseWarnings(headers: Headers): CodedWarning[] {
+  const header = headers.get("Attune-Coded-Warnings") ?? "[]";
   try {
-    return (JSON.parse(header) as components["schemas"]["CodedWarning"][]).map(({ message }) => message);
+    return JSON.parse(header) as CodedWarning[];
   } catch {
     // A header that a proxy has truncated must not make a committed write look failed.
-    return [header];
+    return [{ code: "other", message: header }];
   }
+}
+
+function reportReadWarnings(headers: Headers, reader: AbortSignal, url: string): void {
+  // The pages show unreachable nodes where their instances are missing.
+  const texts = parseWarnings(headers).flatMap(({ code, message }) => (code === "node-unreachable" ? [] : [message]));
+  const others = readWarnings.value.filter((each) => each.reader !== reader || each.url !== url);
+  if (reader.aborted || (texts.length === 0 && others.length === readWarnings.value.length)) return;
+  readWarnings.set(texts.length > 0 ? [...others, { reader, url, texts }] : others);
+  reader.onabort = () => readWarnings.set(readWarnings.value.filter((each) => each.reader !== reader));
 }
 
 function decodeNote(header: string): string {
@@ -89,7 +103,7 @@ function decodeNote(header: string): string {
 }
 
 function reportWarnings(headers: Headers, isWrite: boolean, { onWarning, onPreview }: RequestOptions): void {
-  const warnings = parseWarnings(headers.get("Attune-Coded-Warnings") ?? "[]");
+  const warnings = parseWarnings(headers).map(({ message }) => message);
   // The server repeats some coded warnings as notes, in the last values of this header.
   let plain = decodeNote(headers.get("Attune-Warning") ?? "");
   for (const each of warnings) plain = plain === each ? "" : plain.replace(`, ${each}`, "").replace(`${each}, `, "");
@@ -132,33 +146,65 @@ export async function readIfExists<T>(path: string, options?: RequestOptions): P
   }
 }
 
+const cancelled = () => new Problem(0, "CANCELLED", "");
+
 /** Calls the API. A write is repeated only while it waits for its turn. After any other failure, the user decides. */
 export async function call<T>(method: string, path: string, options: RequestOptions = {}): Promise<T> {
-  let waited = false;
+  const isWrite = method !== "GET" && !WITHOUT_EFFECT.test(path) && !options.onPreview;
+  if (!isWrite) return (await callOnce<T>(method, path, options, false)).body;
+  const submission = Submission.forRequest();
   try {
-    for (;;) {
-      try {
-        return await callOnce<T>(method, path, options);
-      } catch (failure) {
-        if (!(failure instanceof Problem) || !failure.queued) throw failure;
-        waited = true;
-        writeProgress.set("turn");
-      }
+    const { body, headers } = await callInTurn<T>(method, path, options, submission);
+    const started = options.startsRollout && (body as Rollout);
+    const address = started ? `${started.environment}/${started.number}` : headers.get("Attune-Rollout");
+    if (started && !submission.state.cancelled) {
+      if (started.onInconclusive === "proceed") followRollout(address!);
+      return body;
     }
+    if (address) await awaitOutcome(address, submission);
+    if (address || headers.has("Attune-Write")) reportRelease(submission);
+    return body;
   } finally {
-    if (waited) writeProgress.set(undefined);
+    if (submission.state.progress) submission.update({ progress: undefined });
   }
 }
 
-async function callOnce<T>(method: string, path: string, options: RequestOptions): Promise<T> {
+/** A cancellation lets the attempt in progress end, because only its response says whether it has stored the write. */
+async function callInTurn<T>(method: string, path: string, options: RequestOptions, submission: Submission) {
+  for (;;) {
+    try {
+      return await callOnce<T>(method, path, options, true);
+    } catch (failure) {
+      if (!(failure instanceof Problem) || !failure.queued) throw failure;
+      if (submission.state.cancelled) throw cancelled();
+      submission.update({ progress: "turn" });
+    }
+  }
+}
+
+function reportRelease(submission: Submission): void {
+  const { cancelled, inDialog, progress } = submission.state;
+  if (cancelled) submission.update({ outcome: "too-late" });
+  else if (progress && !inDialog) submission.update({ outcome: "released" });
+}
+
+/** Reports the steps and the outcome of a write that nobody waits for. The address is `ENV/NUMBER` of its rollout. */
+export function followRollout(address: string): void {
+  const submission = new Submission();
+  void awaitOutcome(address, submission).then(
+    () => submission.update({ progress: undefined, outcome: submission.state.cancelled ? "too-late" : "released" }),
+    (failure: unknown) => submission.update({ progress: undefined, outcome: { failure } }),
+  );
+}
+
+async function callOnce<T>(method: string, path: string, options: RequestOptions, isWrite: boolean) {
   const headers: Record<string, string> = { Accept: options.raw ? "*/*" : "application/json" };
   if (options.ifMatch) headers["If-Match"] = `"${options.ifMatch}"`;
   if (options.createOnly) headers["If-None-Match"] = "*";
   if (options.token) headers["Authorization"] = `Bearer ${options.token}`;
   const text = typeof options.body === "string" || options.body instanceof Uint8Array;
   if (options.body !== undefined) headers["Content-Type"] = text ? "text/plain; charset=utf-8" : "application/json";
-  const isWrite = method !== "GET" && !WITHOUT_EFFECT.test(path) && !options.onPreview;
-  const lost = isWrite ? "OUTCOME_UNKNOWN" : "UNREACHABLE";
+ const lost = isWrite ? "OUTCOME_UNKNOWN" : "UNREACHABLE";
   let answer: Response;
   try {
     answer = await fetch(withQuery(path, options.query), {
@@ -174,29 +220,36 @@ async function callOnce<T>(method: string, path: string, options: RequestOptions
 
   if (!answer.ok) throw await problem(answer, lost);
   reportWarnings(answer.headers, isWrite, options);
-  if (options.raw) return new Uint8Array(await answer.arrayBuffer()) as T;
-  const body = await answer.text();
-  const rollout = answer.headers.get("Attune-Rollout");
-  if (rollout) await awaitOutcome(rollout);
-  return (body === "" ? undefined : JSON.parse(body)) as T;
+  if (method === "GET" && options.signal && !options.onPreview)
+    reportReadWarnings(answer.headers, options.signal, withQuery(path, options.query));
+  const content = options.raw ? new Uint8Array(await answer.arrayBuffer()) : await answer.text();
+  const body = (typeof content !== "string" ? content : content === "" ? undefined : JSON.parse(content)) as T;
+  return { body, headers: answer.headers };
 }
 
 /** Waits for the rollout that decides the outcome of a write, given as `ENV/NUMBER`. Fails unless it commits. */
-async function awaitOutcome(address: string): Promise<void> {
+async function awaitOutcome(address: string, submission: Submission): Promise<void> {
   const [environment = "", number = ""] = address.split("/");
   const path = api`envs/${environment}/rollouts/${number}`;
-  let rollout: RolloutInfo | undefined;
+  submission.onCancel = () =>
+    void callOnce("POST", `${path}/cancel`, {}, true).catch((failure: unknown) => {
+      // It is too late, or the rollout has been stopped. Its outcome says which.
+      if (toProblem(failure).code !== "FAILED_PRECONDITION") submission.update({ cancelled: false, cancelFailure: failure });
+    });
+  if (submission.state.cancelled) submission.onCancel();
+  let rollout: Rollout | undefined;
   try {
     while (!rollout?.ended) {
-      rollout = await call<RolloutInfo>("GET", path, { query: rollout ? { wait: 20, after: rollout.step } : {} });
-      if (rollout.onInconclusive === "proceed") writeProgress.set(rollout.number);
+      rollout = await call<Rollout>("GET", path, { query: rollout ? { wait: 20, after: rollout.step } : {} });
+      submission.update({ rollout, ...(!rollout.ended && { progress: rollout }) });
     }
   } catch {
     throw new Problem(0, "OUTCOME_UNKNOWN", "");
   } finally {
-    writeProgress.set(undefined);
-  }
-  if (rollout.phase === "COMMITTED") {
+    submission.onCancel = undefined;
+}
+if (rollout.stop?.cause === "cancel") throw cancelled();
+ if (rollout.phase === "COMMITTED") {
     if (rollout.onInconclusive === "proceed" && rollout.reason)
       writeWarnings.set([...writeWarnings.value, rollout.reason]);
     return;

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { filePath } from "../api/files";
-import { ONCE, useLive } from "../api/live";
+import { filePath, maskNewSecrets } from "../api/files";
+import { ONCE, useLive, useReading } from "../api/live";
 import type { Coordinate, Difference, KeyChange } from "../api/types";
 import { encodeContent, looksBinary, type Content } from "../text/content";
 import { describeLineEnds } from "../text/line-ends";
@@ -14,6 +14,8 @@ import { Notice } from "../ui/status";
 import { t } from "../i18n/words";
 import { prefer, preferences } from "../state/preferences";
 import { Values } from "./values";
+import type { ComponentProps } from "preact";
+import { isRefusal } from "../api/read-status";
 
 const CONTEXT_LINES = 3;
 const PORTION = 1_000;
@@ -117,6 +119,13 @@ export function ContentDiff({ before, after, keys = [] }: { before: Content; aft
       <DifferenceView of={{ ...diff, keys }} />
     </>
   );
+}
+
+/** The diff of a draft. It appears when the server has said which typed values are secrets. */
+export function DraftDiff({ file, after, ...diff }: ComponentProps<typeof ContentDiff> & { file: Coordinate }) {
+  const masked = useReading(after, async (signal) => (await maskNewSecrets(file, after, signal)) ?? after, ONCE);
+  if (masked.problem && isRefusal(masked.problem)) return <Empty text={t.noDiffOfInvalid} />;
+  return <Shown of={masked}>{(shown) => <ContentDiff {...diff} after={shown} />}</Shown>;
 }
 
 /** The diff of two releases. Without `from`, the release is compared with its parent. */

@@ -1,4 +1,4 @@
-import { fileLabel, type Version } from "../api/files";
+import { fileLabel, maskNewSecrets, type Version } from "../api/files";
 import { currentUser } from "../api/rights";
 import type { Coordinate } from "../api/types";
 import { at, go } from "./here";
@@ -21,10 +21,12 @@ export interface Draft {
 
 const PREFIX = "attune.draft ";
 
+export const TYPING_PAUSE_MILLIS = 250;
+
 /** The drafts of all users of this browser, by their storage key. */
 const drafts = new Store(new Map<string, Draft>());
-/** The keys of the drafts that only this tab has. */
-const volatile = new Set<string>();
+/** The drafts that only this tab has, by their storage key. */
+const volatile = new Map<string, "checking" | "refused">();
 
 const userPrefix = () => `${PREFIX}${JSON.stringify(currentUser.value?.name)} ${at.home}`;
 const storageKey = (file: Coordinate) => userPrefix() + at.file(file).slice(at.home.length);
@@ -52,13 +54,26 @@ function update(key: string, draft: Draft | null): void {
   drafts.set(next);
 }
 
-/** Saves a draft, or discards it if it equals its base. A plaintext secret is never written to the browser's storage. */
+/** Saves a draft, or discards it if it equals its base. */
 export function saveDraft(draft: Draft): void {
   if (isSameContent(draft.content, draft.base) && !draft.change) return discardDraft(draft.file);
   const key = storageKey(draft.file);
-  if (!/\{secret\}/i.test(draft.content.text) && tryStore(key, draft)) volatile.delete(key);
+  const isTyping = volatile.get(key) === "checking";
+  volatile.set(key, "checking");
+  update(key, draft);
+  setTimeout(() => void storeUnlessSecret(key, draft), isTyping ? TYPING_PAUSE_MILLIS : 0);
+}
+
+/** Only the server knows which values are secrets, so the browser stores a draft after it has found none. */
+async function storeUnlessSecret(key: string, draft: Draft): Promise<void> {
+  const isCurrent = () => drafts.value.get(key) === draft;
+  if (!isCurrent()) return;
+  const isPublic = await maskNewSecrets(draft.file, draft.content).then((masked) => !masked, () => false);
+  if (!isCurrent()) return;
+  if (isPublic && tryStore(key, draft)) volatile.delete(key);
   else {
-    volatile.add(key);
+    volatile.set(key, "refused");
+    // An earlier version may have the start of the secret, or its value before it became one.
     localStorage.removeItem(key);
   }
   update(key, draft);
@@ -90,7 +105,7 @@ export function findDraft(file: Coordinate): Draft | undefined {
 
 /** Returns whether a reload would lose the draft. */
 export function isVolatile(file: Coordinate): boolean {
-  return volatile.has(storageKey(file));
+  return volatile.get(storageKey(file)) === "refused";
 }
 
 function listDrafts(): Draft[] {

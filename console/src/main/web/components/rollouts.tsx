@@ -6,6 +6,7 @@ import { Table } from "../ui/table";
 import { Ago } from "../ui/time";
 import { t } from "../i18n/words";
 import { at } from "./here";
+import { currentUser } from "../api/rights";
 
 const PHASE_TONES: Partial<Record<Phase, Tone>> = {
   COMMITTED: "done",
@@ -16,7 +17,8 @@ const PHASE_TONES: Partial<Record<Phase, Tone>> = {
   QUEUED: "idle",
 };
 
-export function rolloutStatus({ paused, ended, phase, restart }: Rollout): Status {
+export function rolloutStatus({ paused, ended, phase, restart, stop }: Rollout): Status {
+if (ended && stop?.cause === "cancel") return { tone: "idle", label: t.cancelled };
   if (paused && !ended) return { tone: "warning", label: t.paused };
   const tone = PHASE_TONES[phase] ?? "active";
   // A restart alone releases nothing.
@@ -33,6 +35,11 @@ export function changesFile(rollout: Rollout, file: Coordinate): boolean {
 /** Returns the rollout in progress that has locked one of the files. */
 export function useRolloutOf(files: Coordinate[]): Rollout | undefined {
   return useEstate().value?.rollouts.findLast((rollout) => files.some((file) => changesFile(rollout, file)));
+}
+
+/** Says who is changing a file. */
+export function describeHolder({ number, author }: Rollout): string {
+  return author === currentUser.value?.name ? t.ownWriteInProgress(number) : t.lockedBy(number);
 }
 
 export function RolloutTable({ rollouts }: { rollouts: Rollout[] }) {

@@ -12,6 +12,7 @@ import { ToastHost } from "../ui/toast";
 import { ShortcutHelp } from "./help";
 import { Sidebar } from "./sidebar";
 import { TopBar } from "./top-bar";
+import { SubmissionNotices } from "../components/submissions";
 
 /** The navigation and the top bar around every page. */
 export function Frame() {
@@ -21,7 +22,7 @@ export function Frame() {
         <Layout />
         <DialogHost />
       </WithProblems>
-      <ToastHost />
+      <ToastHost><SubmissionNotices /></ToastHost>
     </EstateProvider>
   );
 }

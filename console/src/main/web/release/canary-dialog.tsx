@@ -5,13 +5,13 @@ import type { CanaryPreview, GrayRuleRequest } from "../api/generated";
 import { call, invalidInput } from "../api/http";
 import { ONCE, useReading, type Live } from "../api/live";
 import type { CanaryRule, Coordinate } from "../api/types";
-import { ContentDiff, ReleaseDiff } from "../components/difference";
+import { DraftDiff, ReleaseDiff } from "../components/difference";
 import { discardDraft, findDraft } from "../components/drafts";
 import { at, go } from "../components/here";
 import { t } from "../i18n/words";
 import { toContentBody, type Content } from "../text/content";
 import { Card } from "../ui/card";
-import { FormDialog } from "../ui/dialog";
+import { FormDialog , watchDialog } from "../ui/dialog";
 import { Checkbox, Field, PairsEditor } from "../ui/fields";
 import { FormValues, splitList } from "../ui/form";
 import { Shown } from "../ui/shown";
@@ -104,7 +104,8 @@ export function RuleDialog({ file, stable, rule, rules }: Target & { rule?: Cana
   const submit = async (values: FormValues) => {
     if (!rule && rules.some((other) => other.name === name)) throw invalidInput(t.alreadyExists(name));
     const message = values.text("note");
-    if (needsApproval) {
+const isOpen = watchDialog();
+ if (needsApproval) {
       const content = draft?.content ?? (await readVersion(file, rule!.release));
       await requestApproval({ file, stable }, content, { name, rule: request }, message);
     } else {
@@ -113,9 +114,8 @@ export function RuleDialog({ file, stable, rule, rules }: Target & { rule?: Cana
         "PUT",
         rulePath(file, name),
         { query: { cluster: file.cluster, message }, body, ifMatch: draft?.base.release },
-        t.saved,
-      );
-      go(at.file(file, { tab: "gray" }));
+        t.saved);
+if (isOpen()) go(at.file(file, { tab: "gray" }));
     }
     if (draft && findDraft(file) === draft) discardDraft(file);
   };
@@ -136,7 +136,7 @@ export function RuleDialog({ file, stable, rule, rules }: Target & { rule?: Cana
       {rule && draft && <RuleDiff file={file} release={rule.release} content={draft.content} />}
       <Card title={fileLabel(file)}>
         {draft ? (
-          <ContentDiff before={draft.base} after={draft.content} />
+          <DraftDiff file={file} before={draft.base} after={draft.content} />
         ) : (
           rule && <ReleaseDiff file={file} from={stable} to={rule.release} />
         )}
@@ -172,7 +172,7 @@ function RuleDiff({ file, release, content }: { file: Coordinate; release: numbe
   const current = useReading(release, (signal) => readVersion(file, release, signal), ONCE);
   return (
     <Card title={t.comparedWithRule}>
-      <Shown of={current}>{(before) => <ContentDiff before={before} after={content} />}</Shown>
+      <Shown of={current}>{(before) => <DraftDiff file={file} before={before} after={content} />}</Shown>
     </Card>
   );
 }

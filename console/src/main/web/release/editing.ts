@@ -5,7 +5,7 @@ import { ONCE, useReading, type Live } from "../api/live";
 import type { Check, Coordinate } from "../api/types";
 import { encodeContent, isSameContent, type Content } from "../text/content";
 import { t } from "../i18n/words";
-import { discardDraft, findDraft, saveDraft, useDrafts, type Draft } from "../components/drafts";
+import { TYPING_PAUSE_MILLIS, discardDraft, findDraft, saveDraft, useDrafts, type Draft } from "../components/drafts";
 
 /** The editing state of one open file. */
 export interface Editing {
@@ -57,7 +57,7 @@ export function useEditing(file: Coordinate, current: Version): Editing {
   };
 }
 
-const TYPING_PAUSE_MILLIS = 250;
+
 
 /** Delays a request, and fails if further typing has replaced it meanwhile. */
 export async function awaitTypingPause(signal: AbortSignal): Promise<void> {

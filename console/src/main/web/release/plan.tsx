@@ -1,8 +1,8 @@
 import { api, invalidInput } from "../api/http";
 import { useLive } from "../api/live";
-import type { ChangeDetails, Check, Coordinate, InstancePage, RolloutRequest } from "../api/types";
+import type { ChangeDetails, Check, Coordinate, EnvironmentSettings, InstancePage, RolloutRequest } from "../api/types";
 import { useSuggestedExpressions } from "../components/metrics";
-import { useRolloutOf } from "../components/rollouts";
+import { describeHolder, useRolloutOf } from "../components/rollouts";
 import { Segments } from "../ui/button";
 import { Checkbox, Field, ListEditor, RowInput, Select } from "../ui/fields";
 import { Notice } from "../ui/status";
@@ -109,6 +109,7 @@ export function PlanFields({ files, plan, onChange, policy }: Props) {
   const { default: usual, planned, ...named } = t.strategies;
   const strategies = plan.planned ? { planned, ...named } : { default: usual, ...named };
   const holder = useRolloutOf(files);
+const protect = useLive<EnvironmentSettings>(files[0] && api`envs/${files[0].environment}/settings`, {}, 60).value?.protect;
   const policyStages = policy?.stages.map(({ count, percent }) => count ?? `${percent}%`).join(", ") ?? "";
   const help = { ...t.strategyHelp, ...(plan.restart && t.strategyHelpWithRestarts) };
   return (
@@ -123,7 +124,8 @@ export function PlanFields({ files, plan, onChange, policy }: Props) {
             {policy && plan.strategy === "default" ? t.followsPolicy(policy.name, policyStages) : help[plan.strategy]}
           </small>
         )}
-        <details>
+        {protect && plan.strategy !== "immediate" && !plan.intended && <small>{t.protectionHelp}</small>}
+<details>
           <summary>{t.advanced}</summary>
           <Segments<Plan["strategy"]>
             label={t.strategy}
@@ -133,12 +135,12 @@ export function PlanFields({ files, plan, onChange, policy }: Props) {
           />
         </details>
       </div>
-      {plan.strategy === "progressive" && files[0] && <StageFields file={files[0]} plan={plan} update={update} />}
+      {plan.strategy === "progressive" && files[0] && <StageFields protect={protect} file={files[0]} plan={plan} update={update} />}
       {plan.strategy !== "planned" && files[0] && <RestartField file={files[0]} plan={plan} update={update} />}
       <TimeFields plan={plan} onChange={onChange} />
       {holder && (
         <Select
-          label={t.lockedBy(holder.number)}
+          label={describeHolder(holder)}
           value={plan.taken}
           onChange={(taken) => update({ taken })}
           options={t.ifLocked}
@@ -199,11 +201,8 @@ function RestartField({
   );
 }
 
-function StageFields({
-  file,
-  plan,
-  update,
-}: {
+function StageFields({ file, plan, protect, update }: {
+protect: boolean | undefined;
   file: Coordinate;
   plan: Plan;
   update: (changes: Partial<Plan>) => void;
@@ -280,7 +279,7 @@ function StageFields({
           <option value={value} />
         ))}
       </datalist>
-      <Checkbox checked={plan.defaultGuards} onChange={() => update({ defaultGuards: !plan.defaultGuards })}>
+      <Checkbox checked={plan.defaultGuards || (protect === true && !plan.intended)} disabled={protect && !plan.intended} onChange={() => update({ defaultGuards: !plan.defaultGuards })}>
         {t.defaultGuards}
       </Checkbox>
       {(plan.defaultGuards || plan.guards.length > 0) && (

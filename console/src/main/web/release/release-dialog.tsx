@@ -7,13 +7,13 @@ import { api, call, toProblem } from "../api/http";
 import { ONCE, useLive, useReading } from "../api/live";
 import { checkPermission } from "../api/rights";
 import type { ChangeDetails, Check } from "../api/types";
-import { ContentDiff } from "../components/difference";
+import { DraftDiff } from "../components/difference";
 import { LiveForecast } from "../components/forecast";
 import { at, go } from "../components/here";
 import { summarizeKeys } from "../flags/changes";
 import { Button } from "../ui/button";
 import { Card } from "../ui/card";
-import { FormDialog, closeDialog } from "../ui/dialog";
+import { FormDialog, closeDialog, watchDialog } from "../ui/dialog";
 import { Checkbox, Field, toggleItem } from "../ui/fields";
 import { FormValues } from "../ui/form";
 import { usePortion } from "../ui/portion";
@@ -119,7 +119,8 @@ export function ReleaseDialog({
     return freeze ? t.frozen(freeze.reason, fully(new Date(freeze.until))) : checkPermission(files, "release");
   };
   const submit = async (values: FormValues) => {
-    const route = emergency ? "emergency" : approvals > 0 ? "approval" : policy ? "policy" : "release";
+    const isOpen = watchDialog();
+const route = emergency ? "emergency" : approvals > 0 ? "approval" : policy ? "policy" : "release";
     const message = values.text("note") || defaultNote;
     const release = () => operation?.submit(message, plan, route) ?? submitDrafts(env, selected, message, plan, route);
     const result = await (withSetup ? withSetup(release) : release()).catch((failure: unknown) => {
@@ -130,7 +131,8 @@ export function ReleaseDialog({
       throw failure;
     });
     for (const draft of selected) if (findDraft(draft.file) === draft) discardDraft(draft.file);
-    if (filePage && result === at.file(drafts[0]!.file)) go(filePage);
+    if (!isOpen()) return;
+if (filePage && result === at.file(drafts[0]!.file)) go(filePage);
     else go(nextPage && approvals === 0 && plan.due === undefined ? nextPage : result);
   };
   const action = emergency ? t.emergencyRelease : approvals > 0 ? t.requestApproval : releaseLabel(env, plan);
@@ -248,9 +250,7 @@ function DraftReview({ draft, check, refused }: { draft: Draft; check: Check | u
       {check && check.unresolved.length > 0 && (
         <Notice tone="warning">{t.unresolved(check.unresolved.join(", "))}</Notice>
       )}
-      <ContentDiff
-        before={draft.base}
-        after={draft.content}
+      <DraftDiff file={draft.file} before={draft.base} after={draft.content}
         keys={draft.base.release > 0 ? summarizeKeys(draft.file.file, draft.base, draft.content, check?.keys) : []}
       />
     </Card>

@@ -7,8 +7,11 @@ import { opened } from "./dialog-state";
 import { Field } from "./fields";
 import { Form, FormValues, type FormProps } from "./form";
 import { ErrorNotice } from "./shown";
-import { FailedReadNotice, LoadingLabel } from "./read-status";
+import { FailedReadNotice, LoadingLabel, ReadWarnings } from "./read-status";
 import { useStore } from "../state/store";
+import { Submission, submissions } from "../api/submissions";
+import { Stages } from "./stages";
+import { Notice } from "./status";
 
 /** Shows a dialog in place of the one that is open. */
 export function openDialog(dialog: JSX.Element): void {
@@ -68,22 +71,48 @@ export function Dialog({ title, kind, close = closeDialog, children }: DialogPro
       </header>
       <div class="stack">
         {kind !== "palette" && <FailedReadNotice />}
+{kind !== "palette" && <ReadWarnings />}
         {children}
       </div>
     </dialog>
   );
 }
 
-/** A form in a dialog. It closes after a successful submit, unless the submit has opened another dialog. */
+/** Returns a test of whether the dialog that is open now is still open. A write can outlast it, and must then not change the page. */
+export function watchDialog(): () => boolean {
+  const self = opened.value;
+  return () => opened.value === self;
+}
+
+/**
+ * A form in a dialog. It closes after a successful submit, unless the submit has opened another dialog.
+ * Cancel also cancels a submitted write. If the dialog is closed in another way, the write goes on.
+ */
 export function FormDialog({ title, large, onSubmit, ...form }: FormProps & { title: string; large?: boolean }) {
+  const running = useRef<Submission>();
+  useStore(submissions);
+  useLayoutEffect(() => () => running.current?.update({ inDialog: false }), []);
   const submit = async (values: FormValues) => {
-    const self = opened.value;
-    await onSubmit(values);
-    if (opened.value === self) closeDialog();
+    const isOpen = watchDialog();
+    const submission = (running.current = new Submission());
+    submission.update({ inDialog: true });
+    try {
+      await submission.send(() => onSubmit(values));
+      if (isOpen()) closeDialog();
+    } catch (failure) {
+      if (isOpen()) throw failure;
+      submission.update({ outcome: { failure } });
+    }
   };
+  const cancel = () => {
+    running.current?.cancel();
+    closeDialog();
+  };
+  const progress = running.current?.state.progress;
   return (
     <Dialog title={title} kind={large ? "large" : undefined}>
-      <Form {...form} onSubmit={submit} onCancel={closeDialog} />
+      <Form {...form} onSubmit={submit} onCancel={cancel}
+        progress={progress === "turn" ? <Notice tone="active">{t.waitingForCanary}</Notice> : progress && <Stages rollout={progress} />} />
     </Dialog>
   );
 }

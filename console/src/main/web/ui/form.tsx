@@ -50,10 +50,12 @@ export interface FormProps {
   /** What this throws is shown, and the input stays. */
   onSubmit: (values: FormValues) => unknown;
   onCancel?: () => void;
+/** Is shown in place of the fields while the submitted write waits. */
+progress?: ComponentChildren;
   children: ComponentChildren;
 }
 
-export function Form({ action, danger, blocked, hint, onSubmit, onCancel, children }: FormProps) {
+export function Form({ action, danger, blocked, hint, onSubmit, onCancel, progress, children }: FormProps) {
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<Problem>();
   const submit = async (event: JSX.TargetedSubmitEvent<HTMLFormElement>) => {
@@ -74,14 +76,15 @@ export function Form({ action, danger, blocked, hint, onSubmit, onCancel, childr
     if (!event.repeat) event.currentTarget.requestSubmit();
   };
   return (
-    <form class="stack" onSubmit={(event) => void submit(event)} onKeyDown={submitByKey}>
+    <form class={progress ? "stack waiting-write" : "stack"} onSubmit={(event) => void submit(event)} onKeyDown={submitByKey}>
       {children}
       <div class="form-actions stack tight">
-        {problem && <ErrorNotice problem={problem} />}
+        {progress}
+{problem && <ErrorNotice problem={problem} />}
         <div class="row end">
-          {(blocked || hint) && <small class="grow">{blocked || hint}</small>}
+          {(progress || blocked || hint) && <small class="grow">{progress ? t.goesOnIfClosed : blocked || hint}</small>}
           {onCancel && <Button label={t.cancel} onClick={onCancel} />}
-          <Button submit label={action} kind={danger ? "danger" : "primary"} disabled={busy} blocked={blocked} />
+          {!progress && <Button submit label={action} kind={danger ? "danger" : "primary"} disabled={busy} blocked={blocked} />}
         </div>
       </div>
     </form>

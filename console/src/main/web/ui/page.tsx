@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import { FailedReadNotice, LoadingLabel } from "./read-status";
+import { FailedReadNotice, LoadingLabel, ReadWarnings } from "./read-status";
 
 interface PageProps {
   title: string;
@@ -41,6 +41,7 @@ export function Page({ title, crumbs = [], status, actions, children }: PageProp
         <LoadingLabel />
       </header>
       <FailedReadNotice />
+<ReadWarnings />
       {children}
     </main>
   );

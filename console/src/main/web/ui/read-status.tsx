@@ -4,6 +4,9 @@ import { localize } from "../i18n/server";
 import { t, translate } from "../i18n/words";
 import { Button } from "./button";
 import { Notice } from "./status";
+import { readWarnings } from "../api/http";
+import { useStore } from "../state/store";
+import { Warnings } from "./warnings";
 
 /** Says that a part of the screen has not arrived yet. It moves nothing, and appears only if the wait is noticeable. */
 export function LoadingLabel() {
@@ -25,4 +28,9 @@ export function FailedReadNotice() {
       </Notice>
     </div>
   );
+}
+
+/** Shows what the server has said about the limits of the responses on the screen. */
+export function ReadWarnings() {
+  return <Warnings of={[...new Set(useStore(readWarnings).flatMap(({ texts }) => texts))]} />;
 }

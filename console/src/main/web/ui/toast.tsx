@@ -1,5 +1,6 @@
+import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import { writeProgress, writeWarnings } from "../api/http";
+import { writeWarnings } from "../api/http";
 import { t } from "../i18n/words";
 import { Button } from "./button";
 import { Notice } from "./status";
@@ -20,10 +21,10 @@ function dismissWarnings(): void {
   writeWarnings.set([]);
 }
 
-export function ToastHost() {
+export function ToastHost({ children }: { children?: ComponentChildren }) {
   const toast = useStore(current);
   const warnings = useStore(writeWarnings);
-  const progress = useStore(writeProgress);
+  
   // They must not outlast a logout.
   useEffect(() => dismissWarnings, []);
   return (
@@ -34,9 +35,7 @@ export function ToastHost() {
           {toast.warning && <span class="block">{toast.warning}</span>}
         </Notice>
       )}
-      {progress !== undefined && (
-        <Notice tone="active">{progress === "turn" ? t.waitingForCanary : t.testingOnCanary(progress)}</Notice>
-      )}
+      {children}
       <Warnings of={warnings} action={<Button label={t.close} onClick={dismissWarnings} />} />
     </div>
   );

@@ -45,7 +45,7 @@ export function SettingsPage({ env }: { env: string }) {
       bakeSeconds: values.number("bakeSeconds"),
       ...(protect ? {} : { bakeUndo: values.has("bakeUndo") }),
     }));
-  const saveProtection = (values: FormValues) => update(() => ({ protect: values.has("protect") }));
+  const saveProtection = (values: FormValues) => update(() => ({ protect: values.has("protect"), untestedKeys: parseUntestedKeys(values.list("untestedKeys")) }));
   const add = (freeze: Freeze) => update(({ freezes }) => ({ freezes: [...freezes, freeze] }));
   const remove = (freeze: Freeze) =>
     confirmAction({
@@ -67,9 +67,7 @@ export function SettingsPage({ env }: { env: string }) {
           keepDays,
           bakeSeconds = BAKE_SECONDS,
           bakeUndo,
-          protect,
-          freezes,
-        }) => (
+          protect, untestedKeys = {}, freezes }) => (
           <>
             <Card padded title={t.approvalsAndRetention}>
               <Form action={t.save} blocked={blocked} onSubmit={save}>
@@ -98,7 +96,8 @@ export function SettingsPage({ env }: { env: string }) {
               <Form action={t.save} blocked={blocked} onSubmit={saveProtection}>
                 <Checkbox name="protect" defaultChecked={protect}>
                   {t.protectEnvironment}
-                </Checkbox>
+</Checkbox>
+<Field name="untestedKeys" label={t.untestedKeys} initial={formatUntestedKeys(untestedKeys)} help={t.untestedKeysHelp} />
               </Form>
               {protect && <ProtectedApplications env={env} />}
             </Card>
@@ -176,6 +175,19 @@ function ProtectedApplications({ env }: { env: string }) {
 
 function describeProtection({ matches, coverage }: RuleList["rules"][number]) {
   return (matches ? "" : t.protectionGetsNothing) + localize(coverage);
+}
+
+function formatUntestedKeys(patterns: Record<string, string[]>): string {
+  return Object.entries(patterns).flatMap(([application, keys]) => keys.map((key) => (application === "*" ? key : `${application}=${key}`))).join(", ");
+}
+
+function parseUntestedKeys(items: string[]): Record<string, string[]> {
+  const patterns = new Map<string, string[]>();
+  for (const item of items) {
+    const [, application = "*", key = item] = /^([^=[\s]+)\s*=\s*(.*)$/.exec(item) ?? [];
+    patterns.set(application, [...(patterns.get(application) ?? []), key]);
+  }
+  return Object.fromEntries(patterns);
 }
 
 function parseRule(rule: string): [string, number] {

@@ -33,6 +33,10 @@ export function LastUse({ activity }: Pick<Token, "activity">) {
   );
 }
 
+export function revokeToken({ id }: Token): Promise<unknown> {
+return mutate("DELETE", api`tokens/${id}`);
+}
+
 /** All tokens, or with `delegated` those that a team manages. */
 export function Tokens({ delegated }: { delegated?: boolean }) {
   const [filter, setFilter] = useState("");
@@ -63,10 +67,11 @@ export function Tokens({ delegated }: { delegated?: boolean }) {
             columns={[
               {
                 title: t.name,
-                cell: ({ name, login, issuer }) => (
+                cell: ({ id, name, login, issuer, created }) => (
                   <>
                     <strong>{name}</strong> {login && <small>{translate(t.loginSources, login)}</small>}
                     {issuer && <small>{t.issuedBy(issuer)}</small>}
+<small class="block">{id} · <Time at={created} /></small>
                   </>
                 ),
               },

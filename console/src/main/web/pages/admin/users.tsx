@@ -19,6 +19,7 @@ import {
   type Access,
 } from "./access-fields";
 import { showOnce } from "./tokens";
+import { RemovedUserDialog } from "./removed-user";
 
 interface User extends Access {
   name: string;
@@ -90,7 +91,10 @@ function UserActions({ user }: { user: User }) {
     confirmAction({
       action: t.removeNamed(name),
       effect: isLocal(user) ? t.removeUserEffect : t.removeExternalUserEffect,
-      run: () => mutate("DELETE", api`users/${name}/access`),
+      run: async () => {
+await mutate("DELETE", api`users/${name}/access`);
+openDialog(<RemovedUserDialog name={name} />);
+},
     });
   return (
     <>

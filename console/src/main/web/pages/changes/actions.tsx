@@ -9,12 +9,12 @@ import type { Change, ChangeDetails, Coordinate } from "../../api/types";
 import { FreezeNotice } from "../../components/environment";
 import { at, go } from "../../components/here";
 import { openDrafts, type Draft } from "../../components/drafts";
-import { PlanFields, TimeFields, toPlan } from "../../release/plan";
+import { PlanFields, TimeFields, toPlan , type Plan } from "../../release/plan";
 import { releaseLabel } from "../../release/release-dialog";
 import { releaseChange, releaseInEmergency } from "../../release/submit";
 import { isSameContent } from "../../text/content";
 import { Button } from "../../ui/button";
-import { FormDialog, confirmAction, openDialog } from "../../ui/dialog";
+import { FormDialog, confirmAction, openDialog , watchDialog } from "../../ui/dialog";
 import { showFailure } from "../../ui/dialog-state";
 import { t } from "../../i18n/words";
 import { editedContent } from "./edits";
@@ -174,9 +174,15 @@ async function openCanary(env: string, edit: Change["edits"][number]): Promise<v
   else openDrafts([{ file, base, content, rule: edit.canary }]);
 }
 
+async function releaseAndShow(env: string, id: string, plan: Plan): Promise<void> {
+const isOpen = watchDialog();
+const page = await releaseChange(env, id, plan);
+if (isOpen()) go(page);
+}
+
 function ReleaseAsApprovedDialog({ env, change }: { env: string; change: ChangeDetails }) {
   const [plan, setPlan] = useState(() => toPlan(change));
-  const submit = async () => go(await releaseChange(env, change.id, plan));
+  const submit = () => releaseAndShow(env, change.id, plan);
   return (
     <FormDialog large title={t.releaseTo(env)} action={releaseLabel(env, plan)} onSubmit={submit}>
       <FreezeNotice env={env} />
@@ -194,7 +200,7 @@ function ReleaseChangeDialog({ env, change, files }: { env: string; change: Chan
       large
       title={t.releaseTo(env)}
       action={releaseLabel(env, plan)}
-      onSubmit={async () => go(await releaseChange(env, change.id, plan))}
+      onSubmit={() => releaseAndShow(env, change.id, plan)}
     >
       <FreezeNotice env={env} />
       <PlanFields files={files} plan={plan} onChange={setPlan} />

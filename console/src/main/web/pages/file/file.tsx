@@ -8,7 +8,7 @@ import { at } from "../../components/here";
 import { Delivery, Instances, UnreachableNotices, useCounts } from "../../components/instances";
 import { NewFileDialog } from "../../components/new-file";
 import { RestartNotices } from "../../components/restarts";
-import { useRolloutOf } from "../../components/rollouts";
+import { describeHolder, useRolloutOf } from "../../components/rollouts";
 import { downloadContent, pickFiles, readUpload } from "../../components/transfer";
 import { openDrafts } from "../../components/drafts";
 import { RollbackDialog } from "../../release/rollback-dialog";
@@ -73,7 +73,7 @@ export function FilePage({ file, query }: { file: Coordinate; query: URLSearchPa
       <UnreachableNotices of={instances} />
       {rollout && (
         <Notice tone="active" action={<Button label={t.open} href={at.rollout(env, rollout.number)} />}>
-          {t.lockedBy(rollout.number)}
+          {describeHolder(rollout)}
         </Notice>
       )}
       {tab === "content" && <SourceNotice file={file} />}

@@ -20,7 +20,7 @@ import { localize } from "../../i18n/server";
 import { t } from "../../i18n/words";
 import { changeStatus, changeTitle } from "../changes/changes";
 import { policyStatus } from "../policies/status";
-import { describeProgress, isProtectedWrite } from "../rollout/stages";
+import { describeProgress, isProtectedWrite } from "../../ui/stages";
 import type { Inventory } from "./inventory";
 
 const NAMES_MAX = 3;

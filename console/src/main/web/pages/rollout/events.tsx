@@ -5,7 +5,18 @@ import { Time } from "../../ui/time";
 import { localize } from "../../i18n/server";
 import { t } from "../../i18n/words";
 import { verdictStatus } from "./guards";
-import { describeMove, isRecovery, nameStage } from "./stages";
+import { rolloutStatus } from "../../components/rollouts";
+import { isProtectedWrite, nameStage } from "../../ui/stages";
+
+/** Between two tests, the server waits for a recovery and compares nothing. It counts that time towards the next stage. */
+export const isRecovery = (rollout: Rollout, judged: Judged) =>
+  isProtectedWrite(rollout) && judged.applications.length === 0 && (judged.stage > 1 || judged !== rollout.judged?.[0]);
+
+/** Says what happened at the rollout's last move. */
+function describeMove(rollout: Rollout): string {
+  if (rollout.phase !== "STAGE" || rollout.paused) return rolloutStatus(rollout).label;
+  return rollout.withdrawn ? t.valueWithdrawn : t.stageStarted(nameStage(rollout, rollout.stage));
+}
 
 /** The events that the rollout's record gives a time for, newest first. Instances in the same state share one row. */
 export function Events({ rollout, instances }: { rollout: Rollout; instances: RolloutInstance[] }) {

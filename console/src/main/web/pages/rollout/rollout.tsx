@@ -3,7 +3,7 @@ import { describeFiles, locate, readVersion } from "../../api/files";
 import { api } from "../../api/http";
 import { mutate, ONCE, useLive } from "../../api/live";
 import { checkAdvance } from "../../api/refusals";
-import { checkPermission } from "../../api/rights";
+import { checkPermission, currentUser } from "../../api/rights";
 import type { ChangeDetails, InstancePage, Rollout, RolloutInstance } from "../../api/types";
 import { at } from "../../components/here";
 import { UnreachableNotices } from "../../components/instances";
@@ -24,7 +24,9 @@ import { Events } from "./events";
 import { Fleet } from "./fleet";
 import { Guards } from "./guards";
 import { useInstances } from "./instances";
-import { isProtectedWrite, Stages } from "./stages";
+import { isProtectedWrite, Stages } from "../../ui/stages";
+import type { HistoryPage } from "../../api/generated";
+import { Time } from "../../ui/time";
 
 export function RolloutsPage({ env }: { env: string }) {
   const list = useLive<{ rollouts: Rollout[] }>(api`envs/${env}/rollouts`);
@@ -47,6 +49,9 @@ export function RolloutPage({ env, number }: { env: string; number: number }) {
   const reach = useLive<Pick<InstancePage, "unreachable">>(`${path}/instances`, { limit: 1 }, 15);
   const rollout = live.value;
   useEffect(() => setSeconds(rollout?.ended ? 30 : 1), [rollout?.ended]);
+  const write = rollout?.phase === "COMMITTED" ? rollout.write : undefined;
+  const history = useLive<HistoryPage>(write ? api`envs/${env}/history` : undefined, { before: write && write + 1, limit: 1 });
+  const undone = history.value?.writes.find(({ revision }) => revision === write)?.undone;
   const instances = fleet.value?.instances ?? [];
   const crumbs = [
     { name: t.rollouts, to: at.section(env, "rollouts") },
@@ -57,13 +62,14 @@ export function RolloutPage({ env, number }: { env: string; number: number }) {
     <Page
       title={rollout?.message || t.rollout(number)}
       crumbs={crumbs}
-      status={rollout && <Pill {...rolloutStatus(rollout)} />}
-      actions={rollout && <RolloutActions rollout={rollout} path={path} />}
+      status={rollout && (undone ? <Pill tone="reverted" label={t.undone} /> : <Pill {...rolloutStatus(rollout)} />)}
+actions={rollout && !undone && <RolloutActions rollout={rollout} path={path} />}
     >
       <Shown of={live}>
         {(now) => (
           <>
-            <OutcomeNotices rollout={now} instances={instances} />
+            {undone && (<Notice tone="reverted"><strong>{t.undoneBy(undone.by)}</strong> <Time at={undone.time} /><span class="block">{t.beforeTheUndo}</span></Notice>)}
+<OutcomeNotices rollout={now} instances={instances} />
             <UnreachableNotices of={reach.value} />
             <ProblemNotices env={env} about={now.files} />
             <Stages rollout={now} />
@@ -151,7 +157,9 @@ function RolloutActions({ rollout, path }: { rollout: Rollout; path: string }) {
       {phase === "STAGE" && (
         <Button label={t.advance} blocked={blocked ?? checkAdvance(request.value)} onClick={advance} />
       )}
-      <Button kind="danger" label={t.abort} blocked={blocked} onClick={abort} />
+      {isProtectedWrite(rollout) && phase !== "DO_COMMIT" && rollout.author === currentUser.value?.name && (
+<Button label={t.cancelWrite} blocked={blocked} onClick={() => send("cancel")} />)}
+<Button kind="danger" label={t.abort} blocked={blocked} onClick={abort} />
     </>
   );
 }
@@ -166,7 +174,7 @@ function OutcomeNotices({ rollout, instances }: { rollout: Rollout; instances: R
     <>
       {(failed || reason) && (
         <Notice tone={failed ? "failed" : status.tone}>
-          <strong>{phase === "ABORTED" && !rollout.restart?.pendingOnly ? t.abortedSafely : status.label}</strong>
+          <strong>{phase === "ABORTED" && !rollout.restart?.pendingOnly && rollout.stop?.cause !== "cancel" ? t.abortedSafely : status.label}</strong>
           <span class="block">
             {reason || t.objection(failed!.id, failed!.state === "REJECTED", localize(failed!.reason))}
           </span>

@@ -1,8 +1,9 @@
-import { doesNotMatch, match } from "node:assert/strict";
+import { deepEqual, doesNotMatch, match } from "node:assert/strict";
 import { test } from "node:test";
 import { render } from "preact-render-to-string";
 import type { Judged, Rollout } from "../../main/web/api/types";
 import { Events } from "../../main/web/pages/rollout/events";
+import { listSteps } from "../../main/web/ui/stages";
 
 const at = (seconds: number) => new Date(seconds * 1000).toISOString();
 const compared = [{ application: "shop", verdict: "OK", reason: "", canaries: [], baseline: [], guards: [] }];
@@ -18,7 +19,7 @@ function showEvents(details: Partial<Rollout>): string {
 
 test("the events of a protected write tell a withdrawn value from a second test", () => {
   const judged = [judge(1, 1, "FAILED", compared), judge(2, 2, "UNDECIDED", [])];
-  const withdrawn = showEvents({ onInconclusive: "proceed", reason: "the first test failed on the canary", judged });
+  const withdrawn = showEvents({ onInconclusive: "proceed", withdrawn: true, judged });
   match(withdrawn, /Value withdrawn.*Without the value.*Test on a canary: Fail/s);
   doesNotMatch(withdrawn, /Stage|Second test/);
 
@@ -32,4 +33,52 @@ test("the events of a protected write tell a withdrawn value from a second test"
 
 test("the events of other rollouts number their stages", () => {
   match(showEvents({ judged: [judge(1, 1, "PASSED", compared)] }), /Stage 2 started.*Stage 1: Pass/s);
+});
+
+function describeSteps(details: Partial<Rollout>, ...outcomes: string[]): string[] {
+  const stages = [90, 90].map((seconds) => ({ count: 1, seconds, judged: true }));
+  const tests = outcomes.map((outcome, i) => ({ number: i + 1, outcome, canaries: [], started: at(0) }));
+  const rollout = {
+    strategy: "progressive",
+    onInconclusive: "proceed",
+    stage: 1,
+    targets: 4,
+    moved: at(0),
+    stages,
+    tests,
+    ...details,
+  };
+  return listSteps(rollout as Rollout, 30_000).map(({ name, detail }) => `${name}: ${detail}`);
+}
+
+test("the steps of a protected write are the tests that ran", () => {
+  deepEqual(describeSteps({ phase: "COMMITTED", stage: 2 }, "failed"), [
+    "Test on a canary: Failed",
+    "All instances: Done",
+  ]);
+  deepEqual(describeSteps({ phase: "COMMITTED" }, "not-judged"), [
+    "Test on a canary: Not judged",
+    "All instances: Done",
+  ]);
+  deepEqual(describeSteps({ phase: "STAGE", stage: 2, withdrawn: true }, "failed"), [
+    "Test on a canary: Failed",
+    "Second test: No instance has the value until all are well",
+    "All instances: Pending",
+  ]);
+});
+
+test("instances that never had a stopped write are not shown as rolled back", () => {
+  deepEqual(describeSteps({ phase: "ROLLED_BACK", stop: { cause: "person" } }, "stopped"), [
+    "Test on a canary: Stopped before a verdict",
+    "All instances: Not reached",
+  ]);
+  deepEqual(describeSteps({ phase: "ROLLED_BACK", stop: { cause: "failure" } }, "passed"), [
+    "Test on a canary: Passed",
+    "All instances: Rolled back",
+  ]);
+  deepEqual(describeSteps({ phase: "ROLLED_BACK", onInconclusive: "hold" }), [
+    "1 instance: Rolled back",
+    "1 instance: Not reached",
+    "All instances: Not reached",
+  ]);
 });

@@ -1,9 +1,10 @@
-import { doesNotMatch, match } from "node:assert/strict";
+import { deepEqual, doesNotMatch, equal, match } from "node:assert/strict";
 import { test } from "node:test";
 import { render } from "preact-render-to-string";
 import { call } from "../../main/web/api/http";
 import { Forecast } from "../../main/web/components/forecast";
 import { ToastHost } from "../../main/web/ui/toast";
+import { Submission, submissions } from "../../main/web/api/submissions";
 
 const codedWarnings = [{ code: "matches-nothing", message: "<b> matches nothing" }];
 
@@ -49,16 +50,31 @@ test("a protected write waits for its turn, shows its canary, and says what that
     new Response(JSON.stringify({ ...rollout, phase: "STAGE" })),
     new Response(JSON.stringify({ ...rollout, phase: "COMMITTED", ended: true, reason: "could not judge shop" })),
   ];
-  const shown: string[] = [];
+  const shown: unknown[] = [];
   context.mock.method(globalThis, "fetch", () => {
-    shown.push(render(<ToastHost />));
+    shown.push(submissions.value[0]?.state.progress);
     return Promise.resolve(responses.shift());
   });
 
   await call("PUT", "/file");
 
-  match(shown[1]!, /Waiting for the canary of an earlier write/);
-  match(shown[4]!, /Testing the write on a canary \(rollout 7\)/);
+  equal(shown[1], "turn");
+  deepEqual(shown[4], { ...rollout, phase: "STAGE" });
   match(render(<ToastHost />), /could not judge shop/);
-  doesNotMatch(render(<ToastHost />), /Testing the write/);
+  deepEqual(
+    submissions.value.map(({ state }) => [state.progress, state.outcome]),
+    [[undefined, "released"]],
+  );
+});
+
+test("a write that was stored before its cancellation says that it is too late", async (context) => {
+  const submission = new Submission();
+  context.mock.method(globalThis, "fetch", () => {
+    submission.cancel();
+    return Promise.resolve(new Response("{}", { headers: { "Attune-Write": "7" } }));
+  });
+
+  await submission.send(() => call("PUT", "/file"));
+
+  equal(submission.state.outcome, "too-late");
 });

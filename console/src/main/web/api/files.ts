@@ -117,7 +117,11 @@ export function parseKeys(file: Coordinate, content: Content, signal?: AbortSign
 }
 
 /** Returns the content without the plaintext that its release would encrypt, only to be shown; `undefined` if it has none. */
-export async function maskNewSecrets(file: Coordinate, content: Content, signal?: AbortSignal): Promise<Content | undefined> {
+export async function maskNewSecrets(
+  file: Coordinate,
+  content: Content,
+  signal?: AbortSignal,
+): Promise<Content | undefined> {
   const options = { query: { cluster: file.cluster }, body: encodeContent(content), signal };
   const { text } = await call<MaskedDraft>("POST", `${filePath(file)}/draft/masked`, options);
   return text === undefined ? undefined : { ...content, text };

@@ -4,8 +4,6 @@ import type { CodedWarning } from "./generated";
 import { Submission } from "./submissions";
 import type { Rollout } from "./types";
 
-
-
 /** What the API said instead of an answer. */
 export class Problem extends Error {
   constructor(
@@ -204,7 +202,7 @@ async function callOnce<T>(method: string, path: string, options: RequestOptions
   if (options.token) headers["Authorization"] = `Bearer ${options.token}`;
   const text = typeof options.body === "string" || options.body instanceof Uint8Array;
   if (options.body !== undefined) headers["Content-Type"] = text ? "text/plain; charset=utf-8" : "application/json";
- const lost = isWrite ? "OUTCOME_UNKNOWN" : "UNREACHABLE";
+  const lost = isWrite ? "OUTCOME_UNKNOWN" : "UNREACHABLE";
   let answer: Response;
   try {
     answer = await fetch(withQuery(path, options.query), {
@@ -234,7 +232,8 @@ async function awaitOutcome(address: string, submission: Submission): Promise<vo
   submission.onCancel = () =>
     void callOnce("POST", `${path}/cancel`, {}, true).catch((failure: unknown) => {
       // It is too late, or the rollout has been stopped. Its outcome says which.
-      if (toProblem(failure).code !== "FAILED_PRECONDITION") submission.update({ cancelled: false, cancelFailure: failure });
+      if (toProblem(failure).code !== "FAILED_PRECONDITION")
+        submission.update({ cancelled: false, cancelFailure: failure });
     });
   if (submission.state.cancelled) submission.onCancel();
   let rollout: Rollout | undefined;
@@ -247,9 +246,9 @@ async function awaitOutcome(address: string, submission: Submission): Promise<vo
     throw new Problem(0, "OUTCOME_UNKNOWN", "");
   } finally {
     submission.onCancel = undefined;
-}
-if (rollout.stop?.cause === "cancel") throw cancelled();
- if (rollout.phase === "COMMITTED") {
+  }
+  if (rollout.stop?.cause === "cancel") throw cancelled();
+  if (rollout.phase === "COMMITTED") {
     if (rollout.onInconclusive === "proceed" && rollout.reason)
       writeWarnings.set([...writeWarnings.value, rollout.reason]);
     return;

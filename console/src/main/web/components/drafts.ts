@@ -68,7 +68,10 @@ export function saveDraft(draft: Draft): void {
 async function storeUnlessSecret(key: string, draft: Draft): Promise<void> {
   const isCurrent = () => drafts.value.get(key) === draft;
   if (!isCurrent()) return;
-  const isPublic = await maskNewSecrets(draft.file, draft.content).then((masked) => !masked, () => false);
+  const isPublic = await maskNewSecrets(draft.file, draft.content).then(
+    (masked) => !masked,
+    () => false,
+  );
   if (!isCurrent()) return;
   if (isPublic && tryStore(key, draft)) volatile.delete(key);
   else {

@@ -18,7 +18,7 @@ const PHASE_TONES: Partial<Record<Phase, Tone>> = {
 };
 
 export function rolloutStatus({ paused, ended, phase, restart, stop }: Rollout): Status {
-if (ended && stop?.cause === "cancel") return { tone: "idle", label: t.cancelled };
+  if (ended && stop?.cause === "cancel") return { tone: "idle", label: t.cancelled };
   if (paused && !ended) return { tone: "warning", label: t.paused };
   const tone = PHASE_TONES[phase] ?? "active";
   // A restart alone releases nothing.

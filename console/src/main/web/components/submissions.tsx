@@ -20,11 +20,7 @@ export function SubmissionNotices() {
   // The page of a rollout shows its steps and its outcome.
   const isShown = ({ state: { inDialog, rollout } }: Submission) =>
     inDialog || (rollout && location.pathname === at.rollout(rollout.environment, rollout.number));
-  return (
-    <>
-      {useStore(submissions).map((each) => !isShown(each) && <SubmissionNotice key={each} of={each} />)}
-    </>
-  );
+  return <>{useStore(submissions).map((each) => !isShown(each) && <SubmissionNotice key={each} of={each} />)}</>;
 }
 
 function followAcrossReloads(): () => void {
@@ -60,17 +56,25 @@ function SubmissionNotice({ of }: { of: Submission }) {
   );
   return (
     <Notice tone={tone} action={actions}>
-      <strong>{[t.yourWrite, rollout?.environment, rollout && describeFiles(rollout.files)].filter(Boolean).join(" · ")}</strong>
+      <strong>
+        {[t.yourWrite, rollout?.environment, rollout && describeFiles(rollout.files)].filter(Boolean).join(" · ")}
+      </strong>
       <span class="block">{text}</span>
-      {!outcome && cancelFailure !== undefined && <span class="block">{t.notCancelled} {describeFailure(cancelFailure)}</span>}
+      {!outcome && cancelFailure !== undefined && (
+        <span class="block">
+          {t.notCancelled} {describeFailure(cancelFailure)}
+        </span>
+      )}
     </Notice>
   );
 }
 
 function describe({ state: { outcome, rollout, cancelled } }: Submission, now: number): [Tone, string] {
   if (outcome === "released") return ["done", t.released];
-  if (outcome === "too-late" || (!outcome && cancelled && rollout?.phase === "DO_COMMIT")) return ["warning", t.tooLateToCancel];
-  if (outcome) return [toProblem(outcome.failure).code === "CANCELLED" ? "idle" : "failed", describeFailure(outcome.failure)];
+  if (outcome === "too-late" || (!outcome && cancelled && rollout?.phase === "DO_COMMIT"))
+    return ["warning", t.tooLateToCancel];
+  if (outcome)
+    return [toProblem(outcome.failure).code === "CANCELLED" ? "idle" : "failed", describeFailure(outcome.failure)];
   if (cancelled) return ["active", t.cancelling];
   if (!rollout) return ["active", t.waitingForCanary];
   const step = listSteps(rollout, now).find(({ current }) => current);

@@ -22,7 +22,9 @@ export function Frame() {
         <Layout />
         <DialogHost />
       </WithProblems>
-      <ToastHost><SubmissionNotices /></ToastHost>
+      <ToastHost>
+        <SubmissionNotices />
+      </ToastHost>
     </EstateProvider>
   );
 }

@@ -11,7 +11,7 @@ import { at, go } from "../components/here";
 import { t } from "../i18n/words";
 import { toContentBody, type Content } from "../text/content";
 import { Card } from "../ui/card";
-import { FormDialog , watchDialog } from "../ui/dialog";
+import { FormDialog, watchDialog } from "../ui/dialog";
 import { Checkbox, Field, PairsEditor } from "../ui/fields";
 import { FormValues, splitList } from "../ui/form";
 import { Shown } from "../ui/shown";
@@ -104,8 +104,8 @@ export function RuleDialog({ file, stable, rule, rules }: Target & { rule?: Cana
   const submit = async (values: FormValues) => {
     if (!rule && rules.some((other) => other.name === name)) throw invalidInput(t.alreadyExists(name));
     const message = values.text("note");
-const isOpen = watchDialog();
- if (needsApproval) {
+    const isOpen = watchDialog();
+    if (needsApproval) {
       const content = draft?.content ?? (await readVersion(file, rule!.release));
       await requestApproval({ file, stable }, content, { name, rule: request }, message);
     } else {
@@ -114,8 +114,9 @@ const isOpen = watchDialog();
         "PUT",
         rulePath(file, name),
         { query: { cluster: file.cluster, message }, body, ifMatch: draft?.base.release },
-        t.saved);
-if (isOpen()) go(at.file(file, { tab: "gray" }));
+        t.saved,
+      );
+      if (isOpen()) go(at.file(file, { tab: "gray" }));
     }
     if (draft && findDraft(file) === draft) discardDraft(file);
   };

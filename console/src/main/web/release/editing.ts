@@ -57,8 +57,6 @@ export function useEditing(file: Coordinate, current: Version): Editing {
   };
 }
 
-
-
 /** Delays a request, and fails if further typing has replaced it meanwhile. */
 export async function awaitTypingPause(signal: AbortSignal): Promise<void> {
   await new Promise((resume) => setTimeout(resume, TYPING_PAUSE_MILLIS));

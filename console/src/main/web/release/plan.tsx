@@ -109,7 +109,8 @@ export function PlanFields({ files, plan, onChange, policy }: Props) {
   const { default: usual, planned, ...named } = t.strategies;
   const strategies = plan.planned ? { planned, ...named } : { default: usual, ...named };
   const holder = useRolloutOf(files);
-const protect = useLive<EnvironmentSettings>(files[0] && api`envs/${files[0].environment}/settings`, {}, 60).value?.protect;
+  const protect = useLive<EnvironmentSettings>(files[0] && api`envs/${files[0].environment}/settings`, {}, 60).value
+    ?.protect;
   const policyStages = policy?.stages.map(({ count, percent }) => count ?? `${percent}%`).join(", ") ?? "";
   const help = { ...t.strategyHelp, ...(plan.restart && t.strategyHelpWithRestarts) };
   return (
@@ -125,7 +126,7 @@ const protect = useLive<EnvironmentSettings>(files[0] && api`envs/${files[0].env
           </small>
         )}
         {protect && plan.strategy !== "immediate" && !plan.intended && <small>{t.protectionHelp}</small>}
-<details>
+        <details>
           <summary>{t.advanced}</summary>
           <Segments<Plan["strategy"]>
             label={t.strategy}
@@ -135,7 +136,9 @@ const protect = useLive<EnvironmentSettings>(files[0] && api`envs/${files[0].env
           />
         </details>
       </div>
-      {plan.strategy === "progressive" && files[0] && <StageFields protect={protect} file={files[0]} plan={plan} update={update} />}
+      {plan.strategy === "progressive" && files[0] && (
+        <StageFields protect={protect} file={files[0]} plan={plan} update={update} />
+      )}
       {plan.strategy !== "planned" && files[0] && <RestartField file={files[0]} plan={plan} update={update} />}
       <TimeFields plan={plan} onChange={onChange} />
       {holder && (
@@ -201,8 +204,13 @@ function RestartField({
   );
 }
 
-function StageFields({ file, plan, protect, update }: {
-protect: boolean | undefined;
+function StageFields({
+  file,
+  plan,
+  protect,
+  update,
+}: {
+  protect: boolean | undefined;
   file: Coordinate;
   plan: Plan;
   update: (changes: Partial<Plan>) => void;
@@ -279,7 +287,11 @@ protect: boolean | undefined;
           <option value={value} />
         ))}
       </datalist>
-      <Checkbox checked={plan.defaultGuards || (protect === true && !plan.intended)} disabled={protect && !plan.intended} onChange={() => update({ defaultGuards: !plan.defaultGuards })}>
+      <Checkbox
+        checked={plan.defaultGuards || (protect === true && !plan.intended)}
+        disabled={protect && !plan.intended}
+        onChange={() => update({ defaultGuards: !plan.defaultGuards })}
+      >
         {t.defaultGuards}
       </Checkbox>
       {(plan.defaultGuards || plan.guards.length > 0) && (

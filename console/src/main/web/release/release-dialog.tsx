@@ -120,7 +120,7 @@ export function ReleaseDialog({
   };
   const submit = async (values: FormValues) => {
     const isOpen = watchDialog();
-const route = emergency ? "emergency" : approvals > 0 ? "approval" : policy ? "policy" : "release";
+    const route = emergency ? "emergency" : approvals > 0 ? "approval" : policy ? "policy" : "release";
     const message = values.text("note") || defaultNote;
     const release = () => operation?.submit(message, plan, route) ?? submitDrafts(env, selected, message, plan, route);
     const result = await (withSetup ? withSetup(release) : release()).catch((failure: unknown) => {
@@ -132,7 +132,7 @@ const route = emergency ? "emergency" : approvals > 0 ? "approval" : policy ? "p
     });
     for (const draft of selected) if (findDraft(draft.file) === draft) discardDraft(draft.file);
     if (!isOpen()) return;
-if (filePage && result === at.file(drafts[0]!.file)) go(filePage);
+    if (filePage && result === at.file(drafts[0]!.file)) go(filePage);
     else go(nextPage && approvals === 0 && plan.due === undefined ? nextPage : result);
   };
   const action = emergency ? t.emergencyRelease : approvals > 0 ? t.requestApproval : releaseLabel(env, plan);
@@ -250,7 +250,10 @@ function DraftReview({ draft, check, refused }: { draft: Draft; check: Check | u
       {check && check.unresolved.length > 0 && (
         <Notice tone="warning">{t.unresolved(check.unresolved.join(", "))}</Notice>
       )}
-      <DraftDiff file={draft.file} before={draft.base} after={draft.content}
+      <DraftDiff
+        file={draft.file}
+        before={draft.base}
+        after={draft.content}
         keys={draft.base.release > 0 ? summarizeKeys(draft.file.file, draft.base, draft.content, check?.keys) : []}
       />
     </Card>

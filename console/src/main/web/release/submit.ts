@@ -37,7 +37,8 @@ export async function startRollout(env: string, files: FileEdit[], message: stri
       (
         await mutate<Rollout>("POST", path, {
           startsRollout: true,
-query: { intended: plan.intended }, body: { ...toRolloutRequest(plan), message, files },
+          query: { intended: plan.intended },
+          body: { ...toRolloutRequest(plan), message, files },
         })
       ).number,
     );
@@ -97,7 +98,8 @@ export async function releaseChange(env: string, id: string, plan: Plan): Promis
     await (due ? mutate("POST", `${path}/schedule`, { query: { at: due } }) : write("POST", `${path}/release`, {}));
     return at.change(env, id);
   }
-  if (!due) return at.rollout(env, (await mutate<Rollout>("POST", `${path}/rollout`, { body, startsRollout: true })).number);
+  if (!due)
+    return at.rollout(env, (await mutate<Rollout>("POST", `${path}/rollout`, { body, startsRollout: true })).number);
   await mutate("POST", `${path}/schedule/rollout`, { query: { at: due }, body });
   return at.change(env, id);
 }

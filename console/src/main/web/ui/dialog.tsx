@@ -71,7 +71,7 @@ export function Dialog({ title, kind, close = closeDialog, children }: DialogPro
       </header>
       <div class="stack">
         {kind !== "palette" && <FailedReadNotice />}
-{kind !== "palette" && <ReadWarnings />}
+        {kind !== "palette" && <ReadWarnings />}
         {children}
       </div>
     </dialog>
@@ -111,8 +111,18 @@ export function FormDialog({ title, large, onSubmit, ...form }: FormProps & { ti
   const progress = running.current?.state.progress;
   return (
     <Dialog title={title} kind={large ? "large" : undefined}>
-      <Form {...form} onSubmit={submit} onCancel={cancel}
-        progress={progress === "turn" ? <Notice tone="active">{t.waitingForCanary}</Notice> : progress && <Stages rollout={progress} />} />
+      <Form
+        {...form}
+        onSubmit={submit}
+        onCancel={cancel}
+        progress={
+          progress === "turn" ? (
+            <Notice tone="active">{t.waitingForCanary}</Notice>
+          ) : (
+            progress && <Stages rollout={progress} />
+          )
+        }
+      />
     </Dialog>
   );
 }

@@ -50,8 +50,8 @@ export interface FormProps {
   /** What this throws is shown, and the input stays. */
   onSubmit: (values: FormValues) => unknown;
   onCancel?: () => void;
-/** Is shown in place of the fields while the submitted write waits. */
-progress?: ComponentChildren;
+  /** Is shown in place of the fields while the submitted write waits. */
+  progress?: ComponentChildren;
   children: ComponentChildren;
 }
 
@@ -76,15 +76,21 @@ export function Form({ action, danger, blocked, hint, onSubmit, onCancel, progre
     if (!event.repeat) event.currentTarget.requestSubmit();
   };
   return (
-    <form class={progress ? "stack waiting-write" : "stack"} onSubmit={(event) => void submit(event)} onKeyDown={submitByKey}>
+    <form
+      class={progress ? "stack waiting-write" : "stack"}
+      onSubmit={(event) => void submit(event)}
+      onKeyDown={submitByKey}
+    >
       {children}
       <div class="form-actions stack tight">
         {progress}
-{problem && <ErrorNotice problem={problem} />}
+        {problem && <ErrorNotice problem={problem} />}
         <div class="row end">
           {(progress || blocked || hint) && <small class="grow">{progress ? t.goesOnIfClosed : blocked || hint}</small>}
           {onCancel && <Button label={t.cancel} onClick={onCancel} />}
-          {!progress && <Button submit label={action} kind={danger ? "danger" : "primary"} disabled={busy} blocked={blocked} />}
+          {!progress && (
+            <Button submit label={action} kind={danger ? "danger" : "primary"} disabled={busy} blocked={blocked} />
+          )}
         </div>
       </div>
     </form>

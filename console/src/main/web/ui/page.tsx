@@ -41,7 +41,7 @@ export function Page({ title, crumbs = [], status, actions, children }: PageProp
         <LoadingLabel />
       </header>
       <FailedReadNotice />
-<ReadWarnings />
+      <ReadWarnings />
       {children}
     </main>
   );

@@ -1,5 +1,5 @@
 import type { WriteTest } from "../api/generated";
-import type { Rollout } from "../api/types";
+import type { Judged, Rollout } from "../api/types";
 import { localize } from "../i18n/server";
 import { t, translate } from "../i18n/words";
 import type { Tone } from "./status";
@@ -26,6 +26,10 @@ interface Step {
 export const isProtectedWrite = ({ onInconclusive }: Rollout) => onInconclusive === "proceed";
 
 const isStopped = ({ phase }: Rollout) => ["ABORTING", "ABORTED", "ROLLING_BACK", "ROLLED_BACK"].includes(phase);
+
+/** Between two tests, the server waits for a recovery and compares nothing. It counts that time towards the next stage. */
+export const isRecovery = (rollout: Rollout, judged: Judged) =>
+  isProtectedWrite(rollout) && judged.applications.length === 0 && (judged.stage > 1 || judged !== rollout.judged?.[0]);
 
 /** Names a stage by its number, or as the test that it is in a protected write. */
 export function nameStage(rollout: Rollout, stage: number): string {
@@ -58,10 +62,21 @@ export function listSteps(rollout: Rollout, now: number): Step[] {
   return planned.map((step, index): Step => {
     const { name, millis } = step;
     if (index < current) return { name, tone: "done", progress: 1, detail: t.done };
-    if (!isStopped(rollout)) return index === current ? describeCurrent(rollout, step, now) : { name, tone: "idle", progress: 0, detail: millis ? span(millis) : t.pending };
+    if (!isStopped(rollout))
+      return index === current
+        ? describeCurrent(rollout, step, now)
+        : { name, tone: "idle", progress: 0, detail: millis ? span(millis) : t.pending };
     if (index === current) return { name, tone: "failed", progress: 1, detail: t.phases[rollout.phase] };
     // Only the last stage leads to all instances, and the record does not say whether it has.
-    return { name, tone: "idle", progress: 0, detail: index < planned.length - 1 || current < index - 1 || rollout.stop?.cause === "guard" ? t.notReached : t.notReleased };
+    return {
+      name,
+      tone: "idle",
+      progress: 0,
+      detail:
+        index < planned.length - 1 || current < index - 1 || rollout.stop?.cause === "guard"
+          ? t.notReached
+          : t.notReleased,
+    };
   });
 }
 
@@ -74,7 +89,13 @@ function listTests(rollout: Rollout, now: number): Step[] {
     const name = nameStage(rollout, number);
     const notes = [canaries.join(", "), outcome === "failed" && !isStopped(rollout) ? localize(reason ?? "") : ""];
     if (outcome === "running") return { ...describeCurrent(rollout, { ...first, name }, now), notes };
-    return { name, tone: TEST_TONES[outcome] ?? "warning", progress: 1, detail: translate(t.testOutcomes, outcome), notes };
+    return {
+      name,
+      tone: TEST_TONES[outcome] ?? "warning",
+      progress: 1,
+      detail: translate(t.testOutcomes, outcome),
+      notes,
+    };
   });
   const next = { name: nameStage(rollout, stage), progress: 0 };
   if (withdrawn) return [...steps, { ...next, tone: "warning", detail: t.waitingForRecovery, current: true }];
@@ -89,9 +110,13 @@ function describeRelease(rollout: Rollout, now: number): Step {
   if (!isStopped(rollout)) return { name, tone: "idle", progress: 0, detail: t.pending };
   const last = rollout.tests?.at(-1);
   const cause = rollout.stop?.cause;
-  if (last?.outcome === "passed" || last?.outcome === "not-judged") return { name, tone: "failed", progress: 1, detail: t.phases[rollout.phase] };
+  if (last?.outcome === "passed" || last?.outcome === "not-judged")
+    return { name, tone: "failed", progress: 1, detail: t.phases[rollout.phase] };
   // Somebody may have advanced it between two tests.
-  const isCertain = rollout.phase.startsWith("ABORT") || last?.outcome === "stopped" || ["guard", "untested", "cancel"].includes(cause ?? "");
+  const isCertain =
+    rollout.phase.startsWith("ABORT") ||
+    last?.outcome === "stopped" ||
+    ["guard", "untested", "cancel"].includes(cause ?? "");
   return { name, tone: "idle", progress: 0, detail: isCertain ? t.notReached : t.notReleased };
 }
 

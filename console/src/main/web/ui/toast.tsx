@@ -24,7 +24,7 @@ function dismissWarnings(): void {
 export function ToastHost({ children }: { children?: ComponentChildren }) {
   const toast = useStore(current);
   const warnings = useStore(writeWarnings);
-  
+
   // They must not outlast a logout.
   useEffect(() => dismissWarnings, []);
   return (

@@ -14,11 +14,11 @@ const fold = (name = "") => name.normalize("NFKC").trim().toUpperCase().toLowerC
 /** Returns each action of a person that created something, followed by its id or name. */
 async function findCreations(name: string, signal: AbortSignal): Promise<Set<string>> {
   const found = new Set<string>();
-  for (let before: number | undefined = 0; before !== undefined; ) {
+  for (let before: number | undefined = 0; before !== undefined;) {
     const page: AuditPage = await read(api`audit`, { query: { who: name, limit: 500, before }, signal });
     for (const { who, action, target } of page.records)
       if (action.endsWith(".create") && fold(who) === fold(name)) found.add(`${action} ${target.split(" ")[0]}`);
-    before = page.before;
+    before = page.before ?? undefined;
   }
   return found;
 }
@@ -38,10 +38,16 @@ export function RemovedUserDialog({ name }: { name: string }) {
       <>
         {known.length + valid.length === 0 && <p>{t.createdNothing(name)}</p>}
         {known.map((user) => (
-          <Notice key={user.name} tone="warning">{t.createdUser(name, user.name, translate(t.tokenRoles, user.role))}</Notice>
+          <Notice key={user.name} tone="warning">
+            {t.createdUser(name, user.name, translate(t.tokenRoles, user.role))}
+          </Notice>
         ))}
         {valid.map((token) => (
-          <Notice key={token.id} tone="warning" action={<Button kind="danger" label={t.revoke} onClick={() => revokeToken(token)} />}>
+          <Notice
+            key={token.id}
+            tone="warning"
+            action={<Button kind="danger" label={t.revoke} onClick={() => revokeToken(token)} />}
+          >
             {t.createdToken(name, token.name, translate(t.tokenRoles, token.role))} <small>{token.id}</small>
           </Notice>
         ))}

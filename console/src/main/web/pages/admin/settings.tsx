@@ -45,7 +45,8 @@ export function SettingsPage({ env }: { env: string }) {
       bakeSeconds: values.number("bakeSeconds"),
       ...(protect ? {} : { bakeUndo: values.has("bakeUndo") }),
     }));
-  const saveProtection = (values: FormValues) => update(() => ({ protect: values.has("protect"), untestedKeys: parseUntestedKeys(values.list("untestedKeys")) }));
+  const saveProtection = (values: FormValues) =>
+    update(() => ({ protect: values.has("protect"), untestedKeys: parseUntestedKeys(values.list("untestedKeys")) }));
   const add = (freeze: Freeze) => update(({ freezes }) => ({ freezes: [...freezes, freeze] }));
   const remove = (freeze: Freeze) =>
     confirmAction({
@@ -67,7 +68,10 @@ export function SettingsPage({ env }: { env: string }) {
           keepDays,
           bakeSeconds = BAKE_SECONDS,
           bakeUndo,
-          protect, untestedKeys = {}, freezes }) => (
+          protect,
+          untestedKeys = {},
+          freezes,
+        }) => (
           <>
             <Card padded title={t.approvalsAndRetention}>
               <Form action={t.save} blocked={blocked} onSubmit={save}>
@@ -96,8 +100,13 @@ export function SettingsPage({ env }: { env: string }) {
               <Form action={t.save} blocked={blocked} onSubmit={saveProtection}>
                 <Checkbox name="protect" defaultChecked={protect}>
                   {t.protectEnvironment}
-</Checkbox>
-<Field name="untestedKeys" label={t.untestedKeys} initial={formatUntestedKeys(untestedKeys)} help={t.untestedKeysHelp} />
+                </Checkbox>
+                <Field
+                  name="untestedKeys"
+                  label={t.untestedKeys}
+                  initial={formatUntestedKeys(untestedKeys)}
+                  help={t.untestedKeysHelp}
+                />
               </Form>
               {protect && <ProtectedApplications env={env} />}
             </Card>
@@ -178,7 +187,9 @@ function describeProtection({ matches, coverage }: RuleList["rules"][number]) {
 }
 
 function formatUntestedKeys(patterns: Record<string, string[]>): string {
-  return Object.entries(patterns).flatMap(([application, keys]) => keys.map((key) => (application === "*" ? key : `${application}=${key}`))).join(", ");
+  return Object.entries(patterns)
+    .flatMap(([application, keys]) => keys.map((key) => (application === "*" ? key : `${application}=${key}`)))
+    .join(", ");
 }
 
 function parseUntestedKeys(items: string[]): Record<string, string[]> {

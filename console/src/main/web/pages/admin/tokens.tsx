@@ -34,14 +34,14 @@ export function LastUse({ activity }: Pick<Token, "activity">) {
 }
 
 export function revokeToken({ id }: Token): Promise<unknown> {
-return mutate("DELETE", api`tokens/${id}`);
+  return mutate("DELETE", api`tokens/${id}`);
 }
 
 /** All tokens, or with `delegated` those that a team manages. */
 export function Tokens({ delegated }: { delegated?: boolean }) {
   const [filter, setFilter] = useState("");
-  const revoke = ({ id, name }: Token) =>
-    confirmAction({ action: t.revoke, effect: t.revokeEffect(name), run: () => mutate("DELETE", api`tokens/${id}`) });
+  const revoke = (token: Token) =>
+    confirmAction({ action: t.revoke, effect: t.revokeEffect(token.name), run: () => revokeToken(token) });
   const edit = (token: Token) =>
     openDialog(<AccessDialog holder="token" path={api`tokens/${token.id}`} initial={token} />);
   return (
@@ -71,7 +71,9 @@ export function Tokens({ delegated }: { delegated?: boolean }) {
                   <>
                     <strong>{name}</strong> {login && <small>{translate(t.loginSources, login)}</small>}
                     {issuer && <small>{t.issuedBy(issuer)}</small>}
-<small class="block">{id} · <Time at={created} /></small>
+                    <small class="block">
+                      {id} · <Time at={created} />
+                    </small>
                   </>
                 ),
               },

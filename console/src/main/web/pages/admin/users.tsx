@@ -92,9 +92,9 @@ function UserActions({ user }: { user: User }) {
       action: t.removeNamed(name),
       effect: isLocal(user) ? t.removeUserEffect : t.removeExternalUserEffect,
       run: async () => {
-await mutate("DELETE", api`users/${name}/access`);
-openDialog(<RemovedUserDialog name={name} />);
-},
+        await mutate("DELETE", api`users/${name}/access`);
+        openDialog(<RemovedUserDialog name={name} />);
+      },
     });
   return (
     <>

@@ -9,12 +9,12 @@ import type { Change, ChangeDetails, Coordinate } from "../../api/types";
 import { FreezeNotice } from "../../components/environment";
 import { at, go } from "../../components/here";
 import { openDrafts, type Draft } from "../../components/drafts";
-import { PlanFields, TimeFields, toPlan , type Plan } from "../../release/plan";
+import { PlanFields, TimeFields, toPlan, type Plan } from "../../release/plan";
 import { releaseLabel } from "../../release/release-dialog";
 import { releaseChange, releaseInEmergency } from "../../release/submit";
 import { isSameContent } from "../../text/content";
 import { Button } from "../../ui/button";
-import { FormDialog, confirmAction, openDialog , watchDialog } from "../../ui/dialog";
+import { FormDialog, confirmAction, openDialog, watchDialog } from "../../ui/dialog";
 import { showFailure } from "../../ui/dialog-state";
 import { t } from "../../i18n/words";
 import { editedContent } from "./edits";
@@ -175,9 +175,9 @@ async function openCanary(env: string, edit: Change["edits"][number]): Promise<v
 }
 
 async function releaseAndShow(env: string, id: string, plan: Plan): Promise<void> {
-const isOpen = watchDialog();
-const page = await releaseChange(env, id, plan);
-if (isOpen()) go(page);
+  const isOpen = watchDialog();
+  const page = await releaseChange(env, id, plan);
+  if (isOpen()) go(page);
 }
 
 function ReleaseAsApprovedDialog({ env, change }: { env: string; change: ChangeDetails }) {

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { editKeys, maskNewSecrets,  parseKeys, type KeyEdit, type KeyEntry } from "../../api/files";
+import { editKeys, maskNewSecrets, parseKeys, type KeyEdit, type KeyEntry } from "../../api/files";
 import { invalidInput } from "../../api/http";
 import { ONCE, useReading } from "../../api/live";
 import { checkPermission } from "../../api/rights";
@@ -38,7 +38,11 @@ const PORTION = 100;
 /** The keys of a file with their comments and status. The server makes every edit. */
 export function KeyTable({ editing, released, changes, switcher, chosen, onTyping }: Props) {
   const { file, content } = editing.draft;
-  const parsing = useReading(editing.changed ? content : undefined, async (signal) => parseKeys(file, (await maskNewSecrets(file, content, signal)) ?? content, signal), ONCE);
+  const parsing = useReading(
+    editing.changed ? content : undefined,
+    async (signal) => parseKeys(file, (await maskNewSecrets(file, content, signal)) ?? content, signal),
+    ONCE,
+  );
   const drafted = useRef(released);
   drafted.current = editing.changed ? (parsing.value?.keys ?? drafted.current) : released;
   const rows = useMemo(() => joinRows(released, drafted.current, changes), [released, drafted.current, changes.length]);

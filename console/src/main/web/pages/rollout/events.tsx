@@ -6,11 +6,7 @@ import { localize } from "../../i18n/server";
 import { t } from "../../i18n/words";
 import { verdictStatus } from "./guards";
 import { rolloutStatus } from "../../components/rollouts";
-import { isProtectedWrite, nameStage } from "../../ui/stages";
-
-/** Between two tests, the server waits for a recovery and compares nothing. It counts that time towards the next stage. */
-export const isRecovery = (rollout: Rollout, judged: Judged) =>
-  isProtectedWrite(rollout) && judged.applications.length === 0 && (judged.stage > 1 || judged !== rollout.judged?.[0]);
+import { isRecovery, nameStage } from "../../ui/stages";
 
 /** Says what happened at the rollout's last move. */
 function describeMove(rollout: Rollout): string {

@@ -6,7 +6,7 @@ import type { ChartProps, Point } from "../../ui/chart-props";
 import { Notice, Pill, type Status } from "../../ui/status";
 import { localize } from "../../i18n/server";
 import { t, translate } from "../../i18n/words";
-import { isRecovery, nameStage } from "./stages";
+import { isRecovery, nameStage } from "../../ui/stages";
 
 export function verdictStatus(verdict: string): Status {
   if (verdict === "OK" || verdict === "PASSED") return { tone: "done", label: t.pass };

@@ -50,7 +50,10 @@ export function RolloutPage({ env, number }: { env: string; number: number }) {
   const rollout = live.value;
   useEffect(() => setSeconds(rollout?.ended ? 30 : 1), [rollout?.ended]);
   const write = rollout?.phase === "COMMITTED" ? rollout.write : undefined;
-  const history = useLive<HistoryPage>(write ? api`envs/${env}/history` : undefined, { before: write && write + 1, limit: 1 });
+  const history = useLive<HistoryPage>(write ? api`envs/${env}/history` : undefined, {
+    before: write && write + 1,
+    limit: 1,
+  });
   const undone = history.value?.writes.find(({ revision }) => revision === write)?.undone;
   const instances = fleet.value?.instances ?? [];
   const crumbs = [
@@ -63,13 +66,18 @@ export function RolloutPage({ env, number }: { env: string; number: number }) {
       title={rollout?.message || t.rollout(number)}
       crumbs={crumbs}
       status={rollout && (undone ? <Pill tone="reverted" label={t.undone} /> : <Pill {...rolloutStatus(rollout)} />)}
-actions={rollout && !undone && <RolloutActions rollout={rollout} path={path} />}
+      actions={rollout && !undone && <RolloutActions rollout={rollout} path={path} />}
     >
       <Shown of={live}>
         {(now) => (
           <>
-            {undone && (<Notice tone="reverted"><strong>{t.undoneBy(undone.by)}</strong> <Time at={undone.time} /><span class="block">{t.beforeTheUndo}</span></Notice>)}
-<OutcomeNotices rollout={now} instances={instances} />
+            {undone && (
+              <Notice tone="reverted">
+                <strong>{t.undoneBy(undone.by)}</strong> <Time at={undone.time} />
+                <span class="block">{t.beforeTheUndo}</span>
+              </Notice>
+            )}
+            <OutcomeNotices rollout={now} instances={instances} />
             <UnreachableNotices of={reach.value} />
             <ProblemNotices env={env} about={now.files} />
             <Stages rollout={now} />
@@ -158,8 +166,9 @@ function RolloutActions({ rollout, path }: { rollout: Rollout; path: string }) {
         <Button label={t.advance} blocked={blocked ?? checkAdvance(request.value)} onClick={advance} />
       )}
       {isProtectedWrite(rollout) && phase !== "DO_COMMIT" && rollout.author === currentUser.value?.name && (
-<Button label={t.cancelWrite} blocked={blocked} onClick={() => send("cancel")} />)}
-<Button kind="danger" label={t.abort} blocked={blocked} onClick={abort} />
+        <Button label={t.cancelWrite} blocked={blocked} onClick={() => send("cancel")} />
+      )}
+      <Button kind="danger" label={t.abort} blocked={blocked} onClick={abort} />
     </>
   );
 }
@@ -174,7 +183,11 @@ function OutcomeNotices({ rollout, instances }: { rollout: Rollout; instances: R
     <>
       {(failed || reason) && (
         <Notice tone={failed ? "failed" : status.tone}>
-          <strong>{phase === "ABORTED" && !rollout.restart?.pendingOnly && rollout.stop?.cause !== "cancel" ? t.abortedSafely : status.label}</strong>
+          <strong>
+            {phase === "ABORTED" && !rollout.restart?.pendingOnly && rollout.stop?.cause !== "cancel"
+              ? t.abortedSafely
+              : status.label}
+          </strong>
           <span class="block">
             {reason || t.objection(failed!.id, failed!.state === "REJECTED", localize(failed!.reason))}
           </span>

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.harness.junit.Needs;
+import dev.attune.harness.rest.RestClient;
 import dev.attune.model.AttuneVersion;
 import dev.attune.model.config.InstanceSpec;
 import java.io.ByteArrayOutputStream;
@@ -156,6 +157,53 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.prefer("zh", "light");
         browser.open("audit?target=audited/vault");
         browser.sees("a.properties r1 内容");
+    }
+
+    @Test
+    void auditSearchForSecretReads_saysWhichAreNotRecorded() {
+        browser.open("audit?action=secret.read");
+        browser.sees("The secrets that applications read are not recorded.");
+
+        browser.turnTo("audit?action=login");
+        browser.holds("!document.body.innerText.includes('are not recorded')");
+    }
+
+    @Test
+    void removalOfAnAdministrator_listsTheTokenThatTheyCreated() throws Exception {
+        String password = api("POST", "users", "{\"name\": \"leaver\", \"role\": \"admin\"}")
+                .path("password")
+                .asText();
+        String login = api("POST", "login/password", "{\"name\": \"leaver\", \"password\": \"" + password + "\"}")
+                .path("token")
+                .asText();
+        String token = api(login, "POST", "tokens", "{\"name\": \"left-behind\", \"role\": \"reader\"}")
+                .path("token")
+                .asText();
+        browser.open("admin?tab=users");
+        browser.clickInRow("leaver", "Remove");
+        browser.click("Remove leaver");
+
+        browser.sees("leaver created the token left-behind");
+        browser.click("Revoke");
+        browser.sees("has no remaining token or user");
+        assertThat(RestClient.of(server.endpoint())
+                        .withToken(token)
+                        .send("GET", "/api/v1/whoami", "")
+                        .statusCode())
+                .isEqualTo(401);
+    }
+
+    @Test
+    void keysThatNeedNoTest_areSavedByApplication() throws Exception {
+        server.put("listed", "shop", "a.yaml", "v: 1\n");
+        browser.open("envs/listed/settings");
+        browser.fill("Keys that need no test", "logging.level, shop=texts, shop = *.enabled");
+        browser.press("Control+Enter");
+        browser.sees("Saved");
+
+        JsonNode listed = api("GET", "envs/listed/settings", "").path("untestedKeys");
+        assertThat(listed.path("*")).extracting(JsonNode::asText).containsExactly("logging.level");
+        assertThat(listed.path("shop")).extracting(JsonNode::asText).containsExactlyInAnyOrder("texts", "*.enabled");
     }
 
     @Test

@@ -208,6 +208,30 @@ class ConsoleEditingIT extends ConsoleFixture {
     }
 
     @Test
+    void unmarkedSecretsInTheEditor_areNeitherShownNorStored() throws Exception {
+        String path = openNewFile("typed", "pin={secret}first-pin\nsize=1\n");
+        setValue("size", "2");
+        browser.holds("JSON.stringify(localStorage).includes('size=2')");
+        browser.click("Text");
+        browser.page().locator(".cm-content").click();
+        browser.press("Control+a");
+        browser.write("pin=Zx81kqLm\nsize=2\nspring.datasource.password=Qw93ptVb\n");
+        browser.sees("A reload loses this draft");
+
+        browser.click("Table");
+        browser.sees("spring.datasource.password");
+        browser.click("Review and release");
+        browser.holds("document.querySelector('dialog .difference')?.innerText.includes('pin=••••••')");
+        assertThat(browser.page().content() + browser.run("JSON.stringify([localStorage, sessionStorage])"))
+                .doesNotContain("Zx81kqLm", "Qw93ptVb");
+        browser.confirm("Release to prod");
+
+        assertThat(download(path + "?secrets=reveal"))
+                .asString(StandardCharsets.UTF_8)
+                .contains("Zx81kqLm", "Qw93ptVb");
+    }
+
+    @Test
     void canaryRule_reachesItsAudience_andIsReleasedToAll() throws Exception {
         String path = openNewFile("canary", "a=1\n");
         setValue("a", "2");

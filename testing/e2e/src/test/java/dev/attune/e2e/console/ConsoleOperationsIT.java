@@ -8,6 +8,7 @@ import dev.attune.client.config.Config;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.junit.OnlyInLongRun;
+import dev.attune.harness.rest.RestClient;
 import dev.attune.model.config.InstanceSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -370,6 +371,89 @@ class ConsoleOperationsIT extends ConsoleFixture {
         String changes = "envs/" + environment + "/changes";
         return changes + "/"
                 + api("GET", changes + "?state=REVIEW", "").at("/changes/0/id").asText();
+    }
+
+    /** One fleet serves all steps, because its traffic takes seconds to become known. */
+    @Test
+    void protectedWrite_showsItsSteps_isCancelled_andReportsItsOutcomeOnAnyPage() throws Exception {
+        List<Config> fleet = startProtectedFleet("guarded");
+        browser.open(file("guarded"));
+        setPool("20");
+        submitAndAwaitTest();
+        assertThat(browser.text()).doesNotContain("is changing this file");
+
+        browser.click("Cancel");
+        browser.sees("Cancelled. Nothing was released.");
+        assertThat(api("GET", "envs/guarded/rollouts/1", "").at("/stop/cause").asText())
+                .isEqualTo("cancel");
+        browser.click("Close");
+
+        submitAndAwaitTest();
+        browser.click("Close");
+        browser.open("search");
+        browser.sees("Your write · guarded · shop / a.yaml Test on a canary");
+
+        api("POST", "envs/guarded/rollouts/2/abort?message=wrong+size", "");
+        browser.sees("wrong size");
+        browser.click("Open");
+        browser.sees("Stopped before a verdict");
+        browser.sees("All instances Not reached");
+
+        cancelWaitingWrite(fleet);
+        api("POST", "envs/guarded/undo?rollout=3", "");
+        browser.turnTo("envs/guarded/rollouts/3");
+        browser.sees("Undone by");
+        assertThat(browser.text()).doesNotContain("Roll back");
+        browser.picture(Path.of("target/write-undone.png"));
+    }
+
+    private void cancelWaitingWrite(List<Config> fleet) throws Exception {
+        RestClient colleague = RestClient.of(server.endpoint()).withToken(createPublisher("colleague"));
+        colleague.call("PUT", "/api/v1/" + file("guarded") + "/keys/other", "1");
+        browser.turnTo(file("guarded"));
+        browser.click("Review and release");
+        browser.click("Release to");
+        browser.sees("Waiting for the canary of an earlier write");
+        browser.click("Cancel");
+        browser.sees("Cancelled. Nothing was released.");
+        api("POST", "envs/guarded/rollouts/3/promote", "");
+        for (Config each : fleet) awaitValue(each, "other", "1");
+        await().atMost(Duration.ofMinutes(1))
+                .until(() ->
+                        api("GET", "envs/guarded/rollouts/3", "").path("ended").asBoolean());
+        assertThat(rest().send("GET", "/api/v1/envs/guarded/rollouts/4", "").statusCode())
+                .isEqualTo(404);
+        browser.click("Discard");
+        browser.confirm("Discard");
+    }
+
+    private void submitAndAwaitTest() {
+        browser.click("Review and release");
+        browser.click("Release to");
+        browser.holds("/Test on a canary\\s.* left\\s+shop\\/shop-/.test(document.querySelector('dialog').innerText)");
+    }
+
+    private List<Config> startProtectedFleet(String environment) throws Exception {
+        server.put(environment, "shop", "a.yaml", "pool: 10\nother: 0\n");
+        api("PUT", "envs/" + environment + "/settings", "{\"protect\": true}");
+        AttuneClient client = AttuneClient.builder()
+                .endpoints("http://" + server.endpoint())
+                .token(server.token())
+                .snapshotDirectory(null)
+                .signalInterval(Duration.ofMillis(SampleCompany.METRIC_STEP_MILLIS))
+                .build();
+        clients.add(client);
+        List<Config> fleet = IntStream.range(0, 2)
+                .mapToObj(i -> client.config(InstanceSpec.of("shop-" + i, environment, "shop")))
+                .toList();
+        for (Config each : fleet) {
+            for (String key : List.of("pool", "other")) each.onChange(key, (before, after) -> {});
+            each.signals().source(report -> report.accept(SampleCompany.measureRequests("count", "200", 100)));
+        }
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
+                        api("GET", "envs/" + environment + "/rules", "").toString())
+                .contains("a canary and the bake time"));
+        return fleet;
     }
 
     private void rejectAndRetry(String environment) throws Exception {

@@ -186,7 +186,7 @@ class WriterControlTest {
     /** Presses Ctrl-C during the first request whose method and path match. */
     private Response runAndInterrupt(String command, String during) {
         node.protection.reportsWaits = true;
-        Response response = NodeTransport.runCommand(directory, command, context -> (request, body) -> {
+        Response response = NodeTransport.runCommand(directory, command.split(" ", -1), context -> (request, body) -> {
             if ((request.method() + " " + request.uri().getPath()).matches(during))
                 context.cancellation().request();
             return new NodeTransport(node, "ann").send(request, body);

@@ -21,6 +21,12 @@ public final class DirectCaller implements AutoCloseable {
     /** A response. */
     public record Result(int status, Map<String, List<String>> headers, Bytes body) {}
 
+    /** Returns the id of the operation that would serve a request; empty for none. */
+    public static String findOperation(RouteTable routes, String method, URI uri) {
+        Route route = routes.resolve(method, Percent.segments(uri.getRawPath())).route();
+        return route == null ? "" : route.operationId();
+    }
+
     /** Serves a request without headers. Throws what a listener would report as an internal error. */
     public Result call(RouteTable routes, Principal caller, String method, URI uri, byte[] body) {
         RouteTable.Resolution target = routes.resolve(method, Percent.segments(uri.getRawPath()));

@@ -54,11 +54,13 @@ final class CanaryProgress {
                 return;
             }
             if (!Objects.requireNonNullElse(rollout.states(), Map.of()).containsKey("APPLIED")) return;
+            boolean isFirst = stageNanos == 0;
             shownStep = info.progress().step();
             stageNanos = System.nanoTime();
             reminders = 0;
             messages.accept((info.progress().stage() > 1 ? "second test: " : "") + "testing on the canary "
                     + listCanaries() + " for about " + planned + " s");
+            if (isFirst) messages.accept(ProtectedWrites.UNTESTED_KEYS);
         }
         long due = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - stageNanos) / REMINDER_SECONDS;
         if (due == reminders) return;

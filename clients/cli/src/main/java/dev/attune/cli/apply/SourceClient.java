@@ -117,7 +117,11 @@ public final class SourceClient {
                 plan.files().stream().allMatch(each -> each.drift().kind() == DriftState.SAME);
         return onlySettings && vote.outcome().equals(VoteResponse.UNCHECKED)
                 ? new VoteResponse(
-                        vote.outcome(), "not checked: no file's content changes", vote.forecast(), vote.codedWarnings())
+                        vote.outcome(),
+                        "not checked: no file's content changes",
+                        vote.forecast(),
+                        vote.codedWarnings(),
+                        vote.checks())
                 : vote;
     }
 

@@ -28,6 +28,7 @@ public final class ForecastText {
     /** Returns the summary, one line for each key, and the warnings that are new to the log. They come last, where a long output ends. */
     public static String describe(VoteResponse vote, WarningLog log) {
         List<String> lines = new ArrayList<>(List.of(vote.summary()));
+        if (vote.checks() != null) lines.add("  checks of the protected environment: " + vote.checks());
         describeKeys(vote).forEach((key, line) -> {
             if (findCode(key).isEmpty()) lines.add("  " + line);
         });

@@ -13,10 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param summary one sentence, which names the instance and its reason after a rejection
  * @param forecast what each changed key would do, warnings first. Null if no vote was held
  * @param codedWarnings all warnings except those of the forecast, such as the instances and keys that it does not cover. Null for none
+ * @param checks the row of the table of checks that the write would get, such as {@code canary}. Null outside protected environments
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record VoteResponse(
-        String outcome, String summary, @Nullable List<Key> forecast, @Nullable List<CodedWarning> codedWarnings) {
+        String outcome,
+        String summary,
+        @Nullable List<Key> forecast,
+        @Nullable List<CodedWarning> codedWarnings,
+        @Nullable String checks) {
     /** The outcome if an instance has agreed and none objects. */
     public static final String ACCEPTED = "accepted";
 
@@ -44,6 +49,6 @@ public record VoteResponse(
 
     /** Creates a response without a forecast. */
     public VoteResponse(String outcome, String summary) {
-        this(outcome, summary, null, null);
+        this(outcome, summary, null, null, null);
     }
 }

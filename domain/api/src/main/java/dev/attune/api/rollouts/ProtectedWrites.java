@@ -8,6 +8,10 @@ public final class ProtectedWrites {
     /** Starts the note of a write without a stage. */
     public static final String NO_CANARY = "no canary: ";
 
+    /** The advice for a writer who waits for a test. */
+    public static final String UNTESTED_KEYS =
+            "keys that need no test can be listed: attune environment settings ENV --untested-key PATTERN";
+
     /** The note on a write whose canary may be a client that does not vote. */
     public static final String NON_VOTERS = "clients that do not vote get the value without confirming it";
 

@@ -17,6 +17,7 @@ import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.upgrade.StoredLevel;
+import dev.attune.services.upgrade.SwitchedKeysStep;
 import dev.attune.store.Command;
 import dev.attune.store.CommandResult;
 import java.io.IOException;
@@ -78,7 +79,8 @@ public final class ClusterBootstrap {
         return assignClusterId(List.of(
                         Operation.Put.of(record.key(), record.value()),
                         audit(record, "bootstrap"),
-                        StoredLevel.put(StoredLevel.MIGRATED)))
+                        StoredLevel.put(StoredLevel.MIGRATED),
+                        SwitchedKeysStep.markDone()))
                 .thenApply(won -> {
                     if (!won && givenToken.isEmpty()) removeToken();
                     return won;

@@ -51,7 +51,7 @@ final class BatchAdmitter {
         this.effects = new WriteEffects(store, declared, new PinnedValues(store, audit::millis), instances);
         this.checks = new WriteChecks(store, rules, effects, secrets);
         this.merging = new VersionMerger.Parts(checker, validator, rollouts);
-        this.gate = new ReleaseGate(new RolloutRules(secrets, policies), audit);
+        this.gate = new ReleaseGate(new RolloutRules(secrets, policies), validator.history, audit);
     }
 
     /** Admits an ordinary write. Fails with the reason of its first invalid edit, or with that of the gate. */

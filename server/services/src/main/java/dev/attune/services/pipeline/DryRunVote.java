@@ -36,7 +36,17 @@ public record DryRunVote(
         String summary,
         List<VoteResponse.Key> forecast,
         List<CodedWarning> warnings,
-        Set<String> unvoted) {
+        Set<String> unvoted,
+        RequiredChecks checks) {
+    public DryRunVote(
+            Outcome outcome,
+            String summary,
+            List<VoteResponse.Key> forecast,
+            List<CodedWarning> warnings,
+            Set<String> unvoted) {
+        this(outcome, summary, forecast, warnings, unvoted, RequiredChecks.UNPROTECTED);
+    }
+
     public static final DryRunVote NO_VOTERS = unchecked("no voting instance reads these files");
 
     /** The verdict. */
@@ -72,7 +82,7 @@ public record DryRunVote(
     public DryRunVote withoutGapsOf(Set<String> applications) {
         List<CodedWarning> rest = new ArrayList<>(warnings);
         for (String each : applications) if (!unvoted.contains(each)) rest.remove(describeUnchecked(each));
-        return new DryRunVote(outcome, summary, forecast, rest, unvoted);
+        return new DryRunVote(outcome, summary, forecast, rest, unvoted, checks);
     }
 
     /** Returns the warning for an affected application that has not voted. */
@@ -87,7 +97,13 @@ public record DryRunVote(
                 summary,
                 forecast,
                 Stream.concat(warnings.stream(), further.stream()).toList(),
-                unvoted);
+                unvoted,
+                checks);
+    }
+
+    /** Returns this vote with the checks that the write would get. */
+    public DryRunVote withChecks(RequiredChecks required) {
+        return new DryRunVote(outcome, summary, forecast, warnings, unvoted, required);
     }
 
     /** Omits the forecasts of applications that import a changed file, and that the caller may not see. */
@@ -100,6 +116,10 @@ public record DryRunVote(
             all.add(WarningCode.NOT_CHECKED.with("the forecast omits applications that you may not read"));
         all.addAll(RequestWarnings.drain());
         return new VoteResponse(
-                outcome.name().toLowerCase(Locale.ROOT), summary, visible, ApiValues.emptyToNull(List.copyOf(all)));
+                outcome.name().toLowerCase(Locale.ROOT),
+                summary,
+                visible,
+                ApiValues.emptyToNull(List.copyOf(all)),
+                checks == RequiredChecks.UNPROTECTED ? null : checks.word());
     }
 }

@@ -5,6 +5,7 @@ import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -50,23 +51,31 @@ public final class DryRuns {
      *
      * @param policy the rollout policy that the batch must follow; empty too if an edit is invalid
      */
-    public record CheckedBatch(PlannedWrites writes, Optional<PolicyRollout> policy) {}
+    public record CheckedBatch(PlannedWrites writes, Optional<PolicyRollout> policy, RequiredChecks checks) {}
 
     /** Returns the writes of the valid edits, and the reason of each other edit. */
     public CheckedBatch checkEdits(Batch batch) {
         return transactions.run(view -> {
             ReleaseGate.AdmittedPlan plan = pipeline.awaitTurn(view, admitter.admitValidEdits(view, batch));
             PlannedWrites writes = plan.toValidWrites(0);
-            return new CheckedBatch(writes, writes.failures().isEmpty() ? plan.findPolicy() : Optional.empty());
+            if (!writes.failures().isEmpty() || plan.files().isEmpty())
+                return new CheckedBatch(writes, Optional.empty(), RequiredChecks.UNPROTECTED);
+            Optional<PolicyRollout> policy = plan.findPolicy();
+            return new CheckedBatch(writes, policy, chooseChecks(plan, policy));
         });
     }
 
     /** Asks the instances about a batch, and publishes nothing. */
     public DryRunVote vote(Batch batch) {
-        return transactions.run(view -> vote(
-                batch.edits().get(0).file().environment(),
-                pipeline.admit(view, batch).toWrites().operations(),
-                view.revision()));
+        return transactions.run(view -> {
+            ReleaseGate.AdmittedPlan plan = pipeline.admit(view, batch);
+            return vote(plan.environment(), plan.toWrites().operations(), view.revision())
+                    .withChecks(chooseChecks(plan, plan.findPolicy()));
+        });
+    }
+
+    private static RequiredChecks chooseChecks(ReleaseGate.AdmittedPlan plan, Optional<PolicyRollout> policy) {
+        return policy.isPresent() ? RequiredChecks.ofStaged(plan) : RequiredChecks.of(plan, WriteStrategy.CHECKED);
     }
 
     /** Asks the instances about writes that were planned at this revision and will not be committed. */

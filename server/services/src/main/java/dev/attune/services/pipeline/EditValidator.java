@@ -52,7 +52,7 @@ final class EditValidator {
 
     private final KeyspaceClient store;
     private final ContentChecker checker;
-    private final RollbackHistory history;
+    final RollbackHistory history;
     private final HiddenValues hidden;
 
     EditValidator(KeyspaceClient store, ContentChecker checker, RolloutIndexCache rollouts, DeclaredValues declared) {

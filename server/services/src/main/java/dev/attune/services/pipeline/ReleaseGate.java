@@ -7,6 +7,7 @@ import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.release.Reversal;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -21,6 +22,7 @@ import dev.attune.services.notify.event.EmergencyRelease;
 import dev.attune.services.notify.event.Notification;
 import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.undo.Direction;
+import dev.attune.services.undo.RollbackHistory;
 import dev.attune.services.undo.RollbackSecrets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,9 +42,11 @@ import java.util.stream.Collectors;
  */
 public final class ReleaseGate {
     private final RolloutRules rules;
+    private final RollbackHistory history;
     private final Audit audit;
 
-    ReleaseGate(RolloutRules rules, Audit audit) {
+    ReleaseGate(RolloutRules rules, RollbackHistory history, Audit audit) {
+        this.history = history;
         this.audit = audit;
         this.rules = rules;
     }
@@ -301,12 +305,15 @@ public final class ReleaseGate {
         }
 
         private boolean goesBack(Plan.PlannedEdit planned) {
-            FileEdit edit = planned.resolved().edit();
+            if (planned.direction() != Direction.FORWARD) return true;
+            Reversal reversal = planned.resolved().edit().reversal();
+            if (reversal == null) return metadata().kind() == ReleaseKind.ROLLBACK;
             // A rollback can also name a release that was never current, such as one that failed its test.
-            if (edit instanceof FileEdit.RollBack) return planned.direction() != Direction.FORWARD;
-            return planned.direction() != Direction.FORWARD
-                    || edit.reversal() != null
-                    || metadata().kind() == ReleaseKind.ROLLBACK;
+            FileSnapshot file = planned.snapshot();
+            return reversal.restored() == 0
+                    || file.findRelease(reversal.restored())
+                            .map(each -> history.wasCurrent(file, each))
+                            .orElse(true);
         }
 
         /** Returns whether a checked write is the ordinary release of a change, as by apply and promote. */

@@ -52,6 +52,7 @@ public final class MigrationRunner {
         // A cluster that was raised to level 6 can still have these records.
         new StoppedValuesStep().run(migration);
         new SecretIndexStep().run(migration);
+        new SwitchedKeysStep().run(migration);
         if (level >= StoredLevel.MIGRATED) return;
         LOG.info("event=migration-started level={}", level);
         for (MigrationStep each : steps) each.run(migration);

@@ -38,7 +38,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The product's {@link CheckedDelivery}, with instances that accept every write. The traffic is unknown, so every application gets a stage. A
+ * The product's {@link CheckedDelivery}, with instances that vote at once. The traffic is unknown, so every application gets a stage. A
  * write returns when its rollout is stored, and fails at once if it would have to wait.
  */
 public final class SteppedProtection implements InstanceDelivery {
@@ -51,12 +51,13 @@ public final class SteppedProtection implements InstanceDelivery {
     private final Keyspace keyspace;
     private final Set<Long> renewed = ConcurrentHashMap.newKeySet();
     private final InstanceDelivery delivery;
+    private volatile boolean refuses;
 
     public SteppedProtection(Keyspace keyspace, InstanceDirectory instances, Audit audit) {
         this.keyspace = keyspace;
         var node = new CheckedDelivery.Dependencies(
                 keyspace, this::keepAlive, instances, audit, MemoryBudget.ofHeap(), UnknownTraffic::new);
-        this.delivery = new CheckedDelivery(node, (parts, waiting) -> new AcceptingVotes(), 0);
+        this.delivery = new CheckedDelivery(node, (parts, waiting) -> new InstantVotes(), 0);
     }
 
     @Override
@@ -122,6 +123,11 @@ public final class SteppedProtection implements InstanceDelivery {
         return CompletableFuture.completedFuture(0L);
     }
 
+    /** Lets an instance reject the later writes, or accept them again. */
+    public void refuseWrites(boolean refused) {
+        refuses = refused;
+    }
+
     public void forgetRenewals() {
         renewed.clear();
     }
@@ -153,7 +159,7 @@ public final class SteppedProtection implements InstanceDelivery {
         }
     }
 
-    private static final class AcceptingVotes implements WriteVotes {
+    private final class InstantVotes implements WriteVotes {
         @Override
         public boolean mayHaveVoters(StoreView view, InstanceScope scope) {
             return true;
@@ -169,12 +175,16 @@ public final class SteppedProtection implements InstanceDelivery {
 
         @Override
         public FleetTally vote(Ballot ballot, PlannedWrites writes, Function<String, List<Operation>> onRefusal) {
+            if (refuses)
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION, "Nothing was published: an instance rejected it");
             return accept(ballot.scope());
         }
 
         @Override
         public DeliveryStatus deliver(
                 Ballot ballot, PlannedWrites writes, Function<String, List<Operation>> onRefusal) {
+            vote(ballot, writes, onRefusal);
             return DeliveryStatus.NONE.at(ballot.view().commit(writes.conditions(), writes.operations()));
         }
 

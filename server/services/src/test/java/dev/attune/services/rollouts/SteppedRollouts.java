@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Moves rollouts on by hand: the real coordinator and the real transactions, with instances that answer at once. */
@@ -51,11 +52,23 @@ public final class SteppedRollouts {
     private TransitionWriter writer;
     private BiFunction<Rollout, Transition, Transition> placement = (rollout, transition) -> transition;
 
+    private BiPredicate<Long, String> refuses = (rollout, instance) -> false;
+    private Runnable afterMove = () -> {};
+
     public SteppedRollouts(KeyspaceClient reads, InstanceDirectory instances, Audit audit, Clock clock) {
         this.instances = instances;
         this.reads = reads;
         this.clock = clock;
         this.writer = new TransitionWriter(reads, audit, clock, new RolloutMetrics(), record -> Set.of());
+    }
+
+    /** Lets some instances refuse the releases of some rollouts, which the condition gets as a number and an id. */
+    public void refuseIf(BiPredicate<Long, String> condition) {
+        refuses = condition;
+    }
+
+    public void afterEachMove(Runnable observer) {
+        afterMove = observer;
     }
 
     /** Plans queued rollouts again when they start, as a node does. */
@@ -93,6 +106,7 @@ public final class SteppedRollouts {
                 if (next.isPresent())
                     moved |= writer.execute(rollout, placement.apply(rollout, next.get()), "rollout")
                             .succeeded();
+                afterMove.run();
             }
         }
     }
@@ -168,11 +182,12 @@ public final class SteppedRollouts {
             Optional<Directive.Kind> asked =
                     PhaseDirectives.of(record, each.getKey(), each.getValue().progress());
             if (asked.isEmpty()) continue;
+            boolean refused = refuses.test(record.number(), each.getKey().id());
             InstanceState state =
                     switch (asked.get()) {
-                        case PREPARE, DRY_RUN -> InstanceState.ACCEPTED;
+                        case PREPARE, DRY_RUN -> refused ? InstanceState.REJECTED : InstanceState.ACCEPTED;
                         case STAGE -> InstanceState.PREPARED;
-                        case COMMIT, RESTART, CONFIRM -> InstanceState.APPLIED;
+                        case COMMIT, RESTART, CONFIRM -> refused ? InstanceState.FAILED : InstanceState.APPLIED;
                         case ABORT, REVERT -> InstanceState.REVERTED;
                     };
             run(Operation.Put.of(

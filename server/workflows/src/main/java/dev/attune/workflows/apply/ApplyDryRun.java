@@ -10,6 +10,7 @@ import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.SettingsEdit;
+import dev.attune.config.release.Exemption;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.http.RequestWarnings;
@@ -28,7 +29,9 @@ import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.DryRuns;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.Intent;
 import dev.attune.services.pipeline.PlannedWrites;
+import dev.attune.services.pipeline.RequiredChecks;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.secrets.GrantedPermissions;
@@ -68,6 +71,8 @@ final class ApplyDryRun {
     // The names of the files whose settings change, by application.
     private final Map<String, Set<String>> reconfigured = new TreeMap<>();
 
+    private RequiredChecks checks = RequiredChecks.UNPROTECTED;
+
     ApplyDryRun(
             DryRunKeyspace keyspace,
             WritePipeline pipeline,
@@ -84,7 +89,13 @@ final class ApplyDryRun {
         this.caller = caller;
         this.source = source;
         this.metadata = new ReleaseMetadata(caller.name(), "", audit.millis(), ReleaseMetadata.ANY_BASE)
-                .withPermissions(new GrantedPermissions(caller.rights()));
+                .withPermissions(new GrantedPermissions(caller.rights()))
+                .withExemptions(source.intent() == Intent.DECLARED ? Set.of(Exemption.INTENDED) : Set.of());
+    }
+
+    /** Returns the checks of the first change that would be tested, or else those of the last one. */
+    RequiredChecks checks() {
+        return checks;
     }
 
     DryRunResponse run(List<List<DesiredFile>> changes) {
@@ -188,6 +199,7 @@ final class ApplyDryRun {
             release(accepted);
             return;
         }
+        if (!checks.hasTest()) checks = result.checks();
         List<Operation> writes = new ArrayList<>(checked.operations());
         writes.addAll(SettingsEdit.planWrites(
                 source.environment(), files.stream().map(PreparedFile::toEdit).toList()));

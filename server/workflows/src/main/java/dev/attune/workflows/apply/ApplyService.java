@@ -274,7 +274,9 @@ public final class ApplyService {
                 ? DryRunVote.unchecked("the environment's strategy is immediate")
                         .warnOfTunedValues(declared, writes, revision)
                 : dryRuns.vote(source.environment(), writes, revision);
-        return vote.warn(dryRun.describeEmptySecrets()).toResponse(caller, source.environment());
+        return vote.warn(dryRun.describeEmptySecrets())
+                .withChecks(dryRun.checks())
+                .toResponse(caller, source.environment());
     }
 
     private ApplyDryRun startDryRun(Principal caller, SourceRef source, DryRunRequest request, ReadLevel level) {

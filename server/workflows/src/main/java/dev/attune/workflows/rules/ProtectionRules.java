@@ -44,7 +44,13 @@ record ProtectionRules(TrafficSurvey survey, InstanceDirectory instances) {
         if (application.isEmpty()) {
             found.ifPresent(all -> names.addAll(all.keySet()));
             entries.add(
-                    new RuleList.Entry(ProtectedWrites.RULE, "", "", "", true, "all applications, present and future"));
+                    new RuleList.Entry(
+                            ProtectedWrites.RULE,
+                            "",
+                            "",
+                            "",
+                            true,
+                            "all applications, present and future; the SDK, clients of other servers, pins and tuning get no test"));
         } else names.retainAll(Set.of(application));
         for (String name : names)
             if (caller.allows(Verb.READ, environment, name, ""))

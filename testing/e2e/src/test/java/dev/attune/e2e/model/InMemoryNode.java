@@ -73,6 +73,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The real services and their routes on an in-memory store. Time, rollouts and the policy move only when they are told to. */
 final class InMemoryNode {
@@ -102,6 +104,7 @@ final class InMemoryNode {
     private final ReportingInstances instances = new ReportingInstances(directory);
     private final DirectCaller requests;
     private boolean settles = true;
+    private @Nullable Consumer<String> observer;
 
     /** @param protects whether a protected environment gets canary stages; see {@link SteppedProtection} */
     InMemoryNode(DirectCaller requests, Secrets secrets, ScheduledExecutorService timer, boolean protects) {
@@ -176,11 +179,17 @@ final class InMemoryNode {
 
     /** Serves an administrator's request. The rollouts move on before the response, so no client has to wait for them. */
     DirectCaller.Result call(String caller, String method, URI uri, byte[] body) {
+        if (observer != null) observer.accept(DirectCaller.findOperation(routes, method, uri));
         long before = keyspace.revision();
         DirectCaller.Result result =
                 requests.call(routes, new Principal(caller, Optional.of(Role.ADMIN), caller), method, uri, body);
         if (keyspace.revision() != before && settles) settle();
         return result;
+    }
+
+    /** Passes the operation id of each later request to an observer, before the request is served. */
+    void beforeEachRequest(Consumer<String> next) {
+        observer = next;
     }
 
     /** Leaves the rollouts of later requests as they were stored, as a busy leader does. */

@@ -282,6 +282,41 @@ class IntendedWritesTest {
     }
 
     @Test
+    void dryRun_namesTheChecks() throws IOException {
+        commit(503, 10);
+
+        assertThat(ok("apply prod source --dry-run")).contains("protected environment: canary");
+        assertThat(ok("apply prod source --dry-run --intended")).contains("protected environment: intended");
+        ok("environment settings prod --untested-key status");
+        assertThat(ok("apply prod source --dry-run")).contains("protected environment: listed-keys");
+    }
+
+    @Test
+    void listedKey_waitsBehindNoTest_untilItIsRemovedFromTheList() {
+        assertThat(ok("environment settings prod --untested-key shop:banner"))
+                .containsPattern("untested-key +shop:banner");
+        ok("set " + SHOP + " status 503");
+
+        assertThat(ok("set " + SHOP + " banner hello")).contains("listed as needing no test");
+
+        assertThat(ProtectedFile.SHOP.readServed(node))
+                .allMatch(each -> each.toString().contains("hello"));
+        assertThat(listStatuses()).containsOnlyOnce("503");
+        assertThat(refused("environment settings prod --tested-key banner")).contains("one of shop:banner");
+        ok("environment settings prod --tested-key shop:banner");
+        assertThat(refused("set " + SHOP + " banner bye")).contains("being tested");
+    }
+
+    @Test
+    void writeDuringAPausedRollout_isRefused_becauseItWouldWaitForAPerson() {
+        ok("release prod --set shop/app.yaml:banner=hello --strategy staged");
+        ok("rollout pause prod 1");
+
+        assertThat(refused("set " + SHOP + " status 503")).contains("rollout 1", "paused");
+        assertThat(listStatuses()).containsOnly("200");
+    }
+
+    @Test
     void stageOfOtherKeys_delaysNoIntendedWrite() {
         ok("set " + SHOP + " banner hello");
         ok("set " + SHOP + " status 503 --intended");

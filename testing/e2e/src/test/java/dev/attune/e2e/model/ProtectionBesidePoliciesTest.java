@@ -78,10 +78,10 @@ class ProtectionBesidePoliciesTest {
     }
 
     @Test
-    void rolloutPolicy_forItsOwnApplication_keepsItsStages() {
+    void rolloutPolicy_forItsOwnApplication_followsTheProtectedStage() {
         assertThat(releaseByPolicy("[" + edit("mail", "app.properties", "a") + "]"))
-                .hasSize(1);
-        assertThat(node.hasKey(RolloutKeys.firstGuards(PROD, 1))).isFalse();
+                .hasSize(2);
+        assertThat(node.hasKey(RolloutKeys.firstGuards(PROD, 1))).isTrue();
     }
 
     @Test

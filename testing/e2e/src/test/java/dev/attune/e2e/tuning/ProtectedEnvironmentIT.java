@@ -277,10 +277,13 @@ final class ProtectedEnvironmentIT {
     void repairs_andWritesThatNobodyUses_haveNoStage() {
         String file = awaitBusy("repaired");
 
+        ok("environment settings prod --untested-key repaired:feature");
         assertThat(ok("set " + file + " feature false"))
-                .contains("no canary: the write only turns switches off")
+                .contains("no canary: the write changes only keys that are listed")
                 .doesNotContain(STAGE);
-        assertThat(ok("rollback " + file + " -y")).doesNotContain("canary");
+        assertThat(ok("rollback " + file + " -y"))
+                .contains("no canary: the write is an undo")
+                .doesNotContain(STAGE);
         assertThat(ok("set " + file + " unread 1"))
                 .contains("no canary: repaired uses no changed key")
                 .doesNotContain(STAGE);

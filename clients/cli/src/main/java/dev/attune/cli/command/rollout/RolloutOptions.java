@@ -224,6 +224,9 @@ final class RolloutOptions {
         if (started.body().plan().restart() != null) RestartOptions.warnOfOnlyInstances(context, started.body());
         if (waits(started.body())) {
             if (!context.json()) context.terminal().say("rollout " + number + " of " + environment + " started");
+            if (!context.json()
+                    && ProtectedWrites.UNDECIDED.equals(started.body().plan().onInconclusive()))
+                context.terminal().say(ProtectedWrites.UNTESTED_KEYS);
             return new RolloutView(context, RolloutCommands.path(environment).resolve(number), false).follow(client);
         }
         context.answer(

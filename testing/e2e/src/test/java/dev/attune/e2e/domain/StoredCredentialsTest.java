@@ -51,7 +51,7 @@ final class StoredCredentialsTest extends SharedNodeFixture {
         put("doors/a/.env", "USER=bob\nREDIS_PASSWORD='door-f'\n");
         put("doors/a/tls.key", "-----BEGIN PRIVATE KEY-----\ndoor-g\n-----END PRIVATE KEY-----\n");
         ok("put doors/b/app.properties --plaintext --text api.token=promoted");
-        ok("promote doors/b/app.properties --to later --yes");
+        ok("promote doors/b later --yes");
 
         assertThat(node.dump().toString()).doesNotContain("door-");
         assertThat(ok("get doors/a/.env --reveal")).isEqualTo("USER=bob\nREDIS_PASSWORD='door-f'\n");

@@ -46,6 +46,14 @@ final class DemoApi {
                 .asText();
     }
 
+    /** Creates a token that reads all files with their secrets, and all raw keys. */
+    String createClientToken(String name) throws IOException, InterruptedException {
+        String access = "\"grants\":[{\"verbs\":[\"read\",\"read-secret\",\"report\"]}],\"keys\":[{\"prefix\":\"\"}]";
+        return client.json("POST", "/api/v1/tokens", "{\"name\":\"%s\",\"role\":\"scoped\",%s}".formatted(name, access))
+                .path("token")
+                .asText();
+    }
+
     /** Returns the released size of the thread pool, or 0 if no node responds. */
     int readWorkers() {
         Matcher matcher = WORKERS.matcher(getFromAnyNode(APPLICATION + "/files/" + DemoWorld.FILE)

@@ -49,10 +49,7 @@ final class DemoWorld implements AutoCloseable {
     static DemoWorld start(String engine) throws IOException {
         Path folder = Files.createTempDirectory("attune-demo");
         String token = newToken();
-        Path tokenFile = Files.createFile(
-                folder.resolve("admin-token"),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(tokenFile, token + "\n", StandardCharsets.UTF_8);
+        Path tokenFile = writePrivate(folder.resolve("admin-token"), token + "\n");
         DemoPorts ports = DemoPorts.free();
         var peers = new ArrayList<String>();
         for (int i = 0; i < SIZE; i++) peers.add("n" + (i + 1) + "=127.0.0.1:" + ports.peer(i));
@@ -67,8 +64,13 @@ final class DemoWorld implements AutoCloseable {
                         "--consensus=" + engine,
                         // Canaries and tuning then take seconds instead of minutes.
                         "--metric-step-ms=1000"));
+        String key = "demo " + Base64.getEncoder().encodeToString(createRandomBytes()) + "\n";
         try {
             for (int i = 0; i < SIZE; i++) {
+                Path data = Files.createDirectory(
+                        folder.resolve("n" + (i + 1)),
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                writePrivate(data.resolve("secret-keys"), key);
                 world.nodes.add(NodeProcess.start("n" + (i + 1), ports.api(i), ports.peer(i), world.common, folder));
             }
             return world;
@@ -142,9 +144,18 @@ final class DemoWorld implements AutoCloseable {
         FileTrees.delete(folder);
     }
 
+    private static Path writePrivate(Path file, String text) throws IOException {
+        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        return Files.writeString(file, text, StandardCharsets.UTF_8);
+    }
+
     private static String newToken() {
+        return "attune_" + Base64.getUrlEncoder().withoutPadding().encodeToString(createRandomBytes());
+    }
+
+    private static byte[] createRandomBytes() {
         byte[] bits = new byte[32];
         new SecureRandom().nextBytes(bits);
-        return "attune_" + Base64.getUrlEncoder().withoutPadding().encodeToString(bits);
+        return bits;
     }
 }

@@ -85,7 +85,7 @@ final class ReleaseStory {
 
     private void showFailover() throws IOException, InterruptedException {
         NodeProcess leader = api.findLeader().orElseThrow(() -> new DemoFailure("the cluster has no leader"));
-        String token = api.createToken("clients", "reader");
+        String token = api.createClientToken("clients");
         transcript.printHeading("Kill the leader, " + leader.id() + ", and keep writing");
         transcript.printCommand("kill", "-9", Long.toString(leader.pid()));
         leader.kill();

@@ -8,6 +8,7 @@ import dev.attune.access.Verb;
 import dev.attune.api.access.RotationResponse;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -44,6 +45,7 @@ public final class SecretRoutes implements Routes {
                         request -> rotate(request, false))
                 .needs(Verb.ADMIN)
                 .returns(200, RotationResponse.class)
+                .headers(ApiHeader.WRITE)
                 .summary("Encrypts the secrets of every current file again with the first key of this node. Submits"
                         + " changes instead where approvals are required."));
         table.add(
@@ -54,6 +56,7 @@ public final class SecretRoutes implements Routes {
                                 request -> rotate(request, true))
                         .needs(Verb.ADMIN)
                         .returns(200, RotationResponse.class)
+                        .headers(ApiHeader.WRITE)
                         .summary(
                                 "Encrypts the evident credentials that current files have in plaintext. Submits changes instead where approvals are required."));
     }

@@ -207,20 +207,8 @@ final class ContentParser {
     private Document parse(FileSnapshot snapshot, List<StoredRelease> replaced, Bytes content, SecretOptions options) {
         LIMITS.requireSize(content);
         Bytes marked = snapshot.current() == 0 ? content : fillNamedSecrets(snapshot, replaced.get(0), content);
-        if (!options.plaintext())
-            for (StoredRelease each : replaced)
-                marked = restoreMarks(snapshot, each, markCredentialLines(snapshot, each, marked));
+        if (!options.plaintext()) for (StoredRelease each : replaced) marked = restoreMarks(snapshot, each, marked);
         return encryptNext(snapshot, replaced, marked, options);
-    }
-
-    /** In plain text, an author must mark each secret again. That is not asked for a credential, which needed no mark at first. */
-    private static Bytes markCredentialLines(FileSnapshot snapshot, StoredRelease current, Bytes content) {
-        if (snapshot.format() != Format.TEXT || !hasSecrets(current)) return content;
-        Document next = Document.storedOrBinary(snapshot.file().file(), Format.TEXT, content, NodeLimits.parsing());
-        Set<String> secret = SecretKeyIndex.listFields(snapshot.parse(current));
-        Set<NamedValue> lines = Credentials.find(next);
-        lines.removeIf(each -> !secret.contains(each.field()));
-        return lines.isEmpty() ? content : Credentials.mark(next, lines);
     }
 
     /** Returns the releases that instances have in place of a new content, the current one first. A new overlay replaces its default file. */

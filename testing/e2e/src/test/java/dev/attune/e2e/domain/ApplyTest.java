@@ -192,7 +192,7 @@ final class ApplyTest extends SharedNodeFixture {
         write("named/app.yaml", "size: 1\npassword: \"{secret}\"\n");
         assertThat(ok(pipeline, "apply named/a named"))
                 .contains("password is withheld from programs until you run: attune set");
-        ok("set named/a/app.yaml password hunter2");
+        ok("set named/a/app.yaml password hunter2 --plaintext");
         ok(pipeline, "apply named/a named --check");
 
         write("named/app.yaml", "size: 2\npassword: \"{secret}\"\n");
@@ -225,7 +225,7 @@ final class ApplyTest extends SharedNodeFixture {
 
     @Test
     void plaintextCopies_inAChangeRequestOrAnotherEnvironment_areNamedAndPurged() {
-        put("copied/a/app.yaml", "size: 1\npassword: hunter2\n");
+        putPlaintext("copied/a/app.yaml", "size: 1\n# attune:plaintext password\npassword: hunter2\n");
         ok("promote copied copied-next");
         ok("change create copied --submit --set a/app.yaml:size=2");
         String id = changes("copied", "APPROVED").get(0);

@@ -41,7 +41,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
     @Test
     void secretOfTheSource_doesNotEmptyAValueOfTheTarget() {
         put("p2/shop/a.properties", "password={secret}hunter2\n");
-        put("d2/shop/a.properties", "password=test\n");
+        putPlaintext("d2/shop/a.properties", "password=test\n");
 
         assertThat(ok("promote p2/shop d2")).contains("skipped password");
         assertThat(ok("get d2/shop/a.properties")).isEqualTo("password=test\n");

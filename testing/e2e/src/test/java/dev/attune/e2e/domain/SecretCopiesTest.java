@@ -48,7 +48,7 @@ final class SecretCopiesTest extends SharedNodeFixture {
     void purge_namesCopiesAndReferencesThatTheCallerMayRead() throws Exception {
         share("leak", "hunter2");
         put("leak/cart/a.properties", REFERENCE);
-        put("leak/db/east/db.properties", "password=another\n");
+        putPlaintext("leak/db/east/db.properties", "password=another\n");
         ok("promote leak/db copy");
         put("copy/pay/a.properties", REFERENCE);
         ok("set leak/db/db.properties password --secret");
@@ -80,7 +80,7 @@ final class SecretCopiesTest extends SharedNodeFixture {
 
     @Test
     void purgeOfAKey_findsReplacedValuesAndDeletedFiles() {
-        put("named/mail/a.properties", "password=swordfish\n");
+        putPlaintext("named/mail/a.properties", "password=swordfish\n");
         assertThat(exits(1, "file purge named/mail/a.properties --key password"))
                 .contains("Instances get password");
         put("named/mail/a.properties", "password=${SMTP_PASSWORD}\n");
@@ -88,9 +88,9 @@ final class SecretCopiesTest extends SharedNodeFixture {
         exits(3, "file purge named/mail/a.properties --key pasword");
         assertThat(ok("file purge named/mail/a.properties --key password")).contains("purged releases [1]");
 
-        put("named/mail/b.properties", "password=swordfish\n");
+        putPlaintext("named/mail/b.properties", "password=swordfish\n");
         ok("set named/mail/b.properties password --secret");
-        put("named/mail/c.properties", "url=smtp://ann:swordfish@mail\n");
+        putPlaintext("named/mail/c.properties", "url=smtp://ann:swordfish@mail\n");
         ok("application delete named/mail --with-files");
         assertThat(ok("file purge named/mail/b.properties --exposed")).contains("purged releases [1]", "c.properties");
         ok("file purge named/mail/c.properties --key url");
@@ -99,7 +99,7 @@ final class SecretCopiesTest extends SharedNodeFixture {
 
     @Test
     void purge_namesAndDeletesTheContentOfARejectedChange() {
-        put("closed/api/a.properties", "pw=open-sesame\n");
+        putPlaintext("closed/api/a.properties", "pw=open-sesame\n");
         put("closed/sync/a.properties", "size=1\n");
         String leaked = createRejected("pw=open-sesame");
         String harmless = createRejected("size=2");
@@ -126,14 +126,14 @@ final class SecretCopiesTest extends SharedNodeFixture {
     }
 
     private String createRejected(String edit) {
-        String id = ok("change create closed --submit --set sync/a.properties:" + edit)
+        String id = ok("change create closed --plaintext --submit --set sync/a.properties:" + edit)
                 .replaceFirst("(?s).*?([0-9a-f]{12}).*", "$1");
         ok("change close closed " + id);
         return id;
     }
 
     private void share(String environment, String password) {
-        put(environment + "/db/db.properties", "password=" + password + "\n");
+        put(environment + "/db/db.properties", "# attune:plaintext password\npassword=" + password + "\n");
         ok("file settings " + environment + "/db/db.properties --public true");
     }
 }

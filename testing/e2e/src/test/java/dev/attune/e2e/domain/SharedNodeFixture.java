@@ -91,6 +91,11 @@ abstract class SharedNodeFixture {
         node.ok(content, "put", file);
     }
 
+    /** Stores a credential unencrypted. */
+    void putPlaintext(String file, String content) {
+        node.ok(content, "put", file, "--plaintext");
+    }
+
     /** Returns the IDs of the changes in a state, newest first. */
     List<String> changes(String environment, String state) {
         return CliJson.read(

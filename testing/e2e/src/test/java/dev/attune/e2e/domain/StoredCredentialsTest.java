@@ -46,6 +46,7 @@ final class StoredCredentialsTest extends SharedNodeFixture {
         assertThat(ok("put doors/a/app.properties --text db.password=door-a")).containsOnlyOnce(NOTE);
         assertThat(ok("set doors/a/app.properties oauth.client-secret door-b")).containsOnlyOnce(NOTE);
         assertThat(ok("release doors --put a/app.yaml=doors.yaml -m mail")).containsOnlyOnce(NOTE);
+        assertThat(ok("set doors/a/app.properties db.password --secret")).contains("a secret already");
         assertThat(ok("set doors/a/app.properties db.password door-d")).doesNotContain(NOTE);
         put("doors/a/.env", "USER=ann\nREDIS_PASSWORD='door-e'\n");
         put("doors/a/.env", "USER=bob\nREDIS_PASSWORD='door-f'\n");

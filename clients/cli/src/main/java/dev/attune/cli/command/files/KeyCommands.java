@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -140,6 +141,14 @@ public final class KeyCommands {
         @Override
         public Integer call() throws IOException, InterruptedException {
             Coordinate file = argument.file();
+            if (secret
+                    && values.isEmpty()
+                    && source == null
+                    && findKey(file).filter(DraftResponse.Key::secret).isPresent()) {
+                context.terminal().say(key + " is a secret already");
+                ExposedReleaseOffer.print(context, file);
+                return 0;
+            }
             List<Map.Entry<String, String>> pairs = readPairs(file);
             List<DraftRequest.Edit> keys = pairs.stream().map(this::toEdit).toList();
             if (dryRun.isGiven())
@@ -190,12 +199,15 @@ public final class KeyCommands {
             return context.client().call(draft, DraftResponse.class).body().keys();
         }
 
-        private String readCurrentValue(Coordinate file) {
+        private Optional<DraftResponse.Key> findKey(Coordinate file) {
             return listKeys(file).stream()
                     .filter(each ->
                             each.key().equals(key) && each.profile().equals(Objects.requireNonNullElse(profile, "")))
-                    .reduce((earlier, later) -> later)
-                    .filter(each -> !each.secret())
+                    .reduce((earlier, later) -> later);
+        }
+
+        private String readCurrentValue(Coordinate file) {
+            return findKey(file)
                     .orElseThrow(() -> new IllegalArgumentException(
                             key + " has no plaintext value to encrypt (expected: VALUE or -f FILE)"))
                     .value();

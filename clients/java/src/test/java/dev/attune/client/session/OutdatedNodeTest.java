@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 final class OutdatedNodeTest {
     @Test
     void nodeThatRefusesTheSubprotocol_isReportedWithTheAdviceToUpgradeIt() throws IOException {
-        try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+        try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 AttuneClient client = AttuneClient.builder()
                         .endpoints("127.0.0.1:" + node.getLocalPort())
                         .token("reader")

@@ -58,7 +58,8 @@ public final class Migration {
         compares.add(Compare.absent(note.key()));
         List<Operation> operations = new ArrayList<>(writes);
         operations.add(Operation.Put.of(note.key(), Records.write(note)));
-        if (!writes.isEmpty()) operations.add(audit.record(AUTHOR, "cluster.migrate", note.subject(), note.what()));
+        if (!writes.isEmpty())
+            operations.add(audit.record(AUTHOR, "cluster.migrate", note.subject(), note.what() + " " + note.next()));
         if (!store.runWithoutListLimit(new Operation.Txn(compares, operations, List.of()))
                 .succeeded())
             throw new AttuneException(ErrorCode.CONFLICT, "Another writer changed " + note.subject() + " meanwhile.");

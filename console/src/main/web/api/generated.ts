@@ -2390,6 +2390,8 @@ export interface components {
             digest: string;
             /** @description Why it takes an approval or an emergency; absent if it does not. */
             restriction?: string;
+            /** @description The secrets that changed together with other keys. The rollback then needs keepSecrets or secrets. */
+            undecidedSecrets?: components["schemas"]["RollbackPlanKept"][];
         };
         RollbackPlanFile: {
             location: components["schemas"]["FileLocation"];
@@ -2966,7 +2968,7 @@ export interface components {
             grants?: components["schemas"]["GrantRequest"][];
             keys?: components["schemas"]["KeyGrantRequest"][];
             groups?: string[];
-            /** @description The application whose Apollo clients sign with this token. */
+            /** @description ENV/APP, or APP in prod. The response then has a key with which its Apollo clients sign, in place of the token. */
             apolloKey?: string;
         };
         TransferRequest: {
@@ -3176,6 +3178,7 @@ export interface components {
             summary: string;
             forecast?: components["schemas"]["VoteResponseKey"][];
             codedWarnings?: components["schemas"]["CodedWarning"][];
+            checks?: string;
         };
         VoteResponseKey: {
             application: string;

@@ -192,7 +192,7 @@ final class ApplyTest extends SharedNodeFixture {
         write("named/app.yaml", "size: 1\npassword: \"{secret}\"\n");
         assertThat(ok(pipeline, "apply named/a named"))
                 .contains("password is withheld from programs until you run: attune set");
-        ok("set named/a/app.yaml password hunter2 --plaintext");
+        ok("set named/a/app.yaml password hunter2");
         ok(pipeline, "apply named/a named --check");
 
         write("named/app.yaml", "size: 2\npassword: \"{secret}\"\n");
@@ -210,7 +210,7 @@ final class ApplyTest extends SharedNodeFixture {
     @Test
     void markingAValueAsSecret_namesTheReleasesThatShowIt() {
         put("marked/a/app.yaml", "size: 1\n");
-        ok("set marked/a/app.yaml password hunter2");
+        ok("set marked/a/app.yaml password hunter2 --plaintext");
         ok("set marked/a/app.yaml size 2");
 
         assertThat(ok("set marked/a/app.yaml password --secret"))

@@ -33,7 +33,7 @@ export function UndoDialog({ env, target }: Props) {
       abortedRollout ? t.abortingToast : t.rolledBackToast,
     );
     if (done.abortedRollout) return at.rollout(env, done.abortedRollout);
-    return "write" in target ? undefined : at.change(env, done.change!.id);
+    return "write" in target || !done.change ? undefined : at.change(env, done.change.id);
   };
   return (
     <RollbackPlanDialog

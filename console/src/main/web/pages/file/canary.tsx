@@ -1,7 +1,6 @@
 import { countApprovals, useEnvironment } from "../../api/estate";
 import { filePath, readVersion } from "../../api/files";
 import { read } from "../../api/http";
-import { mutate } from "../../api/live";
 import { checkPermission } from "../../api/rights";
 import type { CanaryRule, Coordinate } from "../../api/types";
 import { at } from "../../components/here";
@@ -13,6 +12,7 @@ import { confirmAction, openDialog } from "../../ui/dialog";
 import { Table } from "../../ui/table";
 import { t } from "../../i18n/words";
 import { ReleaseRuleDialog, RuleDialog, rulePath } from "../../release/canary-dialog";
+import { write } from "../../release/submit";
 
 /** The rules that give some instances another release. */
 export function CanaryRules({ file, stable, rules }: { file: Coordinate; stable: number; rules: CanaryRule[] }) {
@@ -35,7 +35,8 @@ export function CanaryRules({ file, stable, rules }: { file: Coordinate; stable:
       action: t.deleteRule,
       asksReason: true,
       effect: t.deleteRuleEffect(stable),
-      run: (message) => mutate("DELETE", rulePath(file, name), { query: { cluster: file.cluster, message } }),
+      run: (message) =>
+        write("DELETE", rulePath(file, name), { query: { cluster: file.cluster, message } }, t.saved),
     });
   return (
     <Card

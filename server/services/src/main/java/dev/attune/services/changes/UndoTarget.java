@@ -73,11 +73,7 @@ public record UndoTarget(
         if (ended && rollout.phase() != Phase.COMMITTED)
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "Only a completed rollout can be rolled back.");
         RolloutPlan plan = rollout.plan();
-        if (ended && plan.changesOnlyRules())
-            throw new AttuneException(
-                    ErrorCode.FAILED_PRECONDITION,
-                    "This rollout has edited a canary rule. To undo that, run: attune rollback " + plan.environment()
-                            + " --write N");
+
         if (!plan.kind().changesFiles())
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "This rollout changed no file.");
 

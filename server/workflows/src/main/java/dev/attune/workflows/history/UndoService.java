@@ -8,6 +8,7 @@ import dev.attune.config.change.Change;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.rollout.coordinate.RolloutControl;
+import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.audit.AuditIndex;
 import dev.attune.services.changes.ChangeJson;
@@ -17,6 +18,7 @@ import dev.attune.services.changes.WriteUndoer;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.outcomes.WriteResults;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.WritePipeline;
@@ -88,9 +90,15 @@ public final class UndoService {
     private UndoTarget findWhole(Principal caller, String environment, WriteSelector write) {
         if (write instanceof WriteSelector.OfChange change)
             return UndoTarget.of(environment, changes.get(caller, environment, change.id()));
-        if (write instanceof WriteSelector.OfRollout rollout)
-            return UndoTarget.of(
-                    rollouts.get(caller, environment, rollout.number()).record());
+        if (write instanceof WriteSelector.OfRollout rollout) {
+            RolloutRecord record =
+                    rollouts.get(caller, environment, rollout.number()).record();
+            if (!record.plan().changesOnlyRules()) return UndoTarget.of(record);
+            // Only the record of its write has the earlier rule.
+            long revision = new Transactions(store)
+                    .read(ReadLevel.LINEARIZABLE, view -> WriteResults.findWrite(view, environment, rollout.number()));
+            return findWhole(caller, environment, new WriteSelector.AtRevision(revision));
+        }
 
         return new Transactions(store).read(ReadLevel.LINEARIZABLE, view -> {
             WriteFinder finder = new WriteFinder(

@@ -216,6 +216,16 @@ class ProtectedRulesTest {
         assertThat(node.readPointer(App.SHOP).gray()).hasSize(1);
     }
 
+    @Test
+    void undoOfItsRollout_dropsTheRule() {
+        ok(SET + "-f 2.yaml");
+        judge(Judgement.PASSED);
+
+        node.send("ann", "POST", "/undo?rollout=1", "").requireSuccess();
+
+        assertThat(readServed("a")).containsOnly("1");
+    }
+
     private long write(String command) {
         ok(command + UNTESTED);
         return readLastWrite().revision();

@@ -47,9 +47,9 @@ public record RollbackRecord(
     /**
      * The rollback of a canary rule.
      *
-     * @param write the revision of the write that it undoes; 0 if it drops the rule, which takes back every write that has set it
+     * @param write the revision of the write that it undoes; 0 if a person has dropped the rule
      */
-    public record Rule(Coordinate file, String name, long write) {}
+    public record Rule(Coordinate file, long write) {}
 
     public RollbackRecord(String author, long timeMillis, boolean byRollout, List<Entry> files) {
         this(author, timeMillis, byRollout, files, null);

@@ -37,7 +37,7 @@ record RuleUndoer(WritePipeline pipeline, Audit audit) {
         Batch batch = plan(view, target, metadata);
         FileEdit.OfCanary edit = (FileEdit.OfCanary) batch.edits().get(0);
         PreparedWrite write = pipeline.prepareDelivery(view, batch, strategy, "");
-        var undone = new RollbackRecord.Rule(edit.file(), edit.ruleName(), Objects.requireNonNull(target.revision()));
+        var undone = new RollbackRecord.Rule(edit.file(), Objects.requireNonNull(target.revision()));
         List<Operation> records = List.of(
                 new RollbackRecord(
                                 metadata.author(),

@@ -3,7 +3,6 @@ package dev.attune.services.changes;
 import dev.attune.api.ApiValues;
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.config.audit.RollbackRecord;
-import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
@@ -14,10 +13,8 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.outcomes.WriteResults;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +32,8 @@ public final class UndoneWrites {
     private final RolloutIndexCache rollouts;
     private final StoreView view;
     private final Map<Coordinate, FileRollbacks> byFile = new HashMap<>();
-    // Oldest first.
-    private final Deque<Map.Entry<RollbackRecord.Rule, HistoryPage.Undo>> ofRules = new ArrayDeque<>();
+    // By the revision of the undone write.
+    private final Map<Long, HistoryPage.Undo> ofRules = new HashMap<>();
 
     /** @param sinceMillis the time of the oldest write that will be looked up */
     public UndoneWrites(
@@ -81,10 +78,10 @@ public final class UndoneWrites {
                 .orElse(!record.byRollout());
         if (!released) return;
         if (rule != null)
-            ofRules.addFirst(Map.entry(
-                    rule,
+            ofRules.put(
+                    rule.write(),
                     new HistoryPage.Undo(
-                            record.author(), ApiValues.time(record.timeMillis()), stored.createRevision())));
+                            record.author(), ApiValues.time(record.timeMillis()), stored.createRevision()));
 
         for (RollbackRecord.Entry each : record.files())
             byFile.computeIfAbsent(each.file(), file -> new FileRollbacks(store, rollouts, view, file))
@@ -93,17 +90,8 @@ public final class UndoneWrites {
     }
 
     /** Returns the rollback that has undone the released write of a canary rule at this revision. */
-    public Optional<HistoryPage.Undo> findOfRule(long revision, WriteRecord.Edit edit) {
-        boolean sets = edit.action() != WriteRecord.Action.CANARY_DROP;
-        return ofRules.stream()
-                .filter(each -> each.getKey().file().equals(edit.file())
-                        && each.getKey().name().equals(edit.rule()))
-                .filter(each -> each.getKey().write() == revision
-                        || (each.getKey().write() == 0
-                                && sets
-                                && each.getValue().revision() > revision))
-                .map(Map.Entry::getValue)
-                .findFirst();
+    public Optional<HistoryPage.Undo> findOfRule(long revision) {
+        return Optional.ofNullable(ofRules.get(revision));
     }
 
     /** Returns the rollback that has undone the last of the files of a released write; empty while one of them stays. */

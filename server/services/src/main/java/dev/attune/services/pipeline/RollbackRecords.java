@@ -29,7 +29,7 @@ final class RollbackRecords {
                             metadata.timeMillis(),
                             byRollout,
                             List.of(),
-                            new RollbackRecord.Rule(drop.file(), drop.ruleName(), 0))
+                            new RollbackRecord.Rule(drop.file(), 0))
                     .store());
         boolean rollback = metadata.kind() == ReleaseKind.ROLLBACK
                 || batch.edits().stream().anyMatch(each -> each.reversal() != null);

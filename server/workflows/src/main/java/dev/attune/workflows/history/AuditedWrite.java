@@ -131,7 +131,7 @@ record AuditedWrite(
     /** Returns the rollback that has undone this write, which must have been released. */
     Optional<HistoryPage.Undo> findUndo(StoreView view, UndoneWrites undone) {
         return files.get(0).changesOnlyRule()
-                ? undone.findOfRule(revision, files.get(0))
+                ? undone.findOfRule(revision)
                 : findMoves(view).flatMap(undone::find);
     }
 

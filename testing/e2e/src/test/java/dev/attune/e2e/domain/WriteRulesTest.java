@@ -224,7 +224,7 @@ final class WriteRulesTest extends SharedNodeFixture {
         String file = environment + "/orders/app.properties";
         try (AttuneClient client = connect()) {
             rejectTypedPassword(client, environment);
-            ok("canary set " + file + " all -f source/app.properties");
+            ok("canary set " + file + " all -f source/app.properties --strategy immediate");
             await().until(() -> ok("instances " + environment + "/orders").contains("rejected"));
 
             assertThat(exits(1, "canary release " + file + " all")).contains("orders/i1 rejected the release");

@@ -33,8 +33,10 @@ final class ReferenceModel {
             case REQUEST -> changesEachFile(step, layers.stable().diff(draft(step), App.ALL));
             case CANARY_RELEASE, CANARY_DROP -> layers.rules.containsKey(step.instance());
             case ADVANCE, ABORT, FAIL_GUARD -> layers.findRollout(step.app()).isPresent();
-            case UNDO, UNDO_REQUEST, UNDO_ROLLOUT -> writes.find(step.target()).isPresent();
-            case UNDO_LAST -> undos.findLast(step.app()).isPresent();
+            case UNDO, UNDO_REQUEST, UNDO_ROLLOUT ->
+                writes.find(step.target()).filter(ReferenceModel::isForAll).isPresent();
+            case UNDO_LAST ->
+                undos.findLast(step.app()).filter(ReferenceModel::isForAll).isPresent();
             // Under approvals, a policy only makes proposals.
             case OVERLOAD, RECOVER -> !writes.needsApprovals;
             case COMMIT, REVERT, RERUN, RERUN_OLD -> source.canRun(step);
@@ -42,6 +44,11 @@ final class ReferenceModel {
             case TOGGLE_APPROVALS -> !source.awaitsApproval();
             default -> true;
         };
+    }
+
+    /** {@link ProtectedRulesTest} undoes the writes of canary rules. */
+    private static boolean isForAll(Write write) {
+        return write.step.kind() != StepKind.CANARY_SET && write.step.kind() != StepKind.CANARY_DROP;
     }
 
     private static boolean changesEachFile(Step step, Map<Key, Integer> changes) {

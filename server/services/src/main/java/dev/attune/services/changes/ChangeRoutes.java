@@ -176,7 +176,7 @@ public final class ChangeRoutes implements Routes {
         table.add(Intent.declareOn(Route.post(CHANGE + "/rollout", Permission.PUBLISH, "rollOutChange", this::rollOut))
                 .needs(Verb.RELEASE)
                 .accepts(StartRolloutRequest.class)
-                .headers(ApiHeader.WARNING)
+                .headers(ApiHeader.WRITE, ApiHeader.WARNING)
                 .returns(201, RolloutInfo.class)
                 .summary("Releases every edit by one rollout; the body is that of a rollout without files."
                         + " Without a strategy, the rollout that the author requested is used."

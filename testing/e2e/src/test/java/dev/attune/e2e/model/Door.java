@@ -131,7 +131,7 @@ record Door(String checks, String before, String steps) {
         doors.add(new Door("stages", "", RELEASE + " --strategy staged --stage 100%:0 --guard default"));
         for (String earlier : List.of(OTHER_KEY, OTHER_ROLLOUT)) {
             doors.add(new Door("canary", earlier, "release prod --set shop/app.yaml:pool=500"));
-            for (String busy : List.of(" --if-busy queue", " --if-busy override")) {
+            for (String busy : List.of(" --if-busy queue --wait", " --if-busy override")) {
                 doors.add(new Door("canary", earlier, RELEASE + busy));
                 doors.add(new Door("stages", earlier, RELEASE + busy + " --strategy staged"));
             }

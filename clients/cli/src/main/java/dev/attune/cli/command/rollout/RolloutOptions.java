@@ -127,14 +127,15 @@ final class RolloutOptions {
     @Mixin
     RestartOptions restarts = new RestartOptions();
 
-    @Option(names = "--wait", description = "Wait until the rollout has ended, even if it has stages.")
+    @Option(names = "--wait", description = "Wait until the rollout has ended, even if it has stages or is queued.")
     boolean wait;
 
     @Option(names = "--no-wait", description = "Return when the rollout has started, even if it has no stages.")
     boolean noWait;
 
-    /** Returns whether the command waits for the end. A rollout without stages takes no longer than an ordinary write. */
+    /** Returns whether the command waits for the end. A rollout without stages takes no longer than an ordinary write, unless it is queued. */
     boolean waits(RolloutInfo started) {
+        if (ifBusy == IfBusy.queue && started.progress().phase().equals("QUEUED")) return wait;
         RolloutInfo.Plan plan = started.plan();
         return wait
                 || (!noWait

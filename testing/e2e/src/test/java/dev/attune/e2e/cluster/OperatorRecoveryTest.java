@@ -93,7 +93,7 @@ final class OperatorRecoveryTest {
             assertThat(attune("put " + FILE + " --text v={secret}x")).startsWith("0 ");
             assertThat(attune("cluster snapshot save backup")).startsWith("0 ");
         }
-        Restore.into(options("new"), directory.resolve("backup"));
+        Restore.into(options("new"), directory.resolve("backup"), new Restore.Choices(false, null, true));
 
         AttuneNode restored = start("new");
         try (restored) {

@@ -18,7 +18,6 @@ import dev.attune.services.cluster.RestoreHold;
 import dev.attune.services.keyspace.KeyspaceClient;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -50,7 +49,8 @@ final class RestoreHoldTest extends SharedNodeFixture {
             id = backUpWithCancelledChange("due");
         }
 
-        assertThat(ok("cluster snapshot restore due.snapshot --data-dir due")).doesNotContain("warning");
+        assertThat(ok("cluster snapshot restore due.snapshot --data-dir due --restore-keys node/secret-keys"))
+                .doesNotContain("warning");
 
         try (AttuneNode restored = startRestored("due")) {
             InProcessCli cli = connect(restored);
@@ -86,7 +86,7 @@ final class RestoreHoldTest extends SharedNodeFixture {
             backUpWithCancelledChange("one");
             ok("application delete one/cart --with-files");
 
-            ok("cluster snapshot restore one.snapshot --data-dir one --restore-hold");
+            ok("cluster snapshot restore one.snapshot --data-dir one --restore-hold --restore-keys node/secret-keys");
 
             try (AttuneNode temporary = startRestored("one")) {
                 InProcessCli cli = connect(temporary);
@@ -137,7 +137,6 @@ final class RestoreHoldTest extends SharedNodeFixture {
     }
 
     private AttuneNode startRestored(String name) throws Exception {
-        Files.copy(directory.resolve("node/secret-keys"), directory.resolve(name + "/secret-keys"));
         AttuneNode started =
                 AttuneNode.start(NodeOptions.single(new MemberId("n1"), directory.resolve(name), 0, 0), cause -> {});
         started.ready().get(60, TimeUnit.SECONDS);

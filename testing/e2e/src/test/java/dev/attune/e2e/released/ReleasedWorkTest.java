@@ -108,9 +108,10 @@ final class ReleasedWorkTest {
         String lines = Files.readString(keys);
         if (restores) {
             FileTrees.delete(options.dataDirectory());
-            Restore.into(options, directory.resolve("backup"));
+            keys = directory.resolve("saved-keys");
         }
         PrivateFile.write(keys, lines);
+        if (restores) Restore.into(options, directory.resolve("backup"), new Restore.Choices(false, keys, false));
     }
 
     private AttuneNode start(String commit, Engine engine, boolean replaysLog) throws Exception {

@@ -88,12 +88,12 @@ final class RollbackScopeTest extends VotingFixture {
     }
 
     @Test
-    void rollbackToATime_restoresASecretThatWasWrittenWithAnotherKey() throws Exception {
+    void rollbackToATime_restoresASecretThatWasWrittenWithAnotherKey_onRequest() throws Exception {
         put(file, "db.timeout=1\ndb.password={secret}old\n");
         String time = IncidentTest.markTime();
         put(file, "db.timeout=2\ndb.password={secret}new\n");
 
-        assertThat(ok("rollback " + environment + time)).contains("changes a secret");
+        assertThat(ok("rollback " + environment + time + " --secrets")).contains("changes a secret");
         assertThat(ok("get " + file + " db.password --reveal").strip()).isEqualTo("old");
         assertThat(ok("get " + file + " db.timeout").strip()).isEqualTo("1");
     }

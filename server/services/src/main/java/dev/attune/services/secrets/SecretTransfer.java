@@ -87,7 +87,7 @@ public record SecretTransfer(Bytes content, Map<String, String> unset, List<Stri
     public Optional<String> describeUnset() {
         return unset.isEmpty()
                 ? Optional.empty()
-                : Optional.of("secrets without a value, which programs do not get until you set them:  "
+                : Optional.of("secrets without a value, which programs do not get until you set them: "
                         + String.join(", ", unset.keySet()));
     }
 }

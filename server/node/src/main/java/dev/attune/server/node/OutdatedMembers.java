@@ -35,7 +35,7 @@ record OutdatedMembers(FormatGate gate, Supplier<Map<MemberId, MemberHealth>> he
         Map<MemberId, MemberHealth> responding = health.get();
         // A node that has just been upgraded still has its old record.
         List<String> running = outdated.stream()
-                .filter(gate.log().get().membership().voters()::contains)
+                .filter(id -> gate.log().get().membership().voters().contains(id))
                 .filter(id -> responding.containsKey(id) && responding.get(id).format() < DataFormat.CURRENT)
                 .map(MemberId::value)
                 .toList();

@@ -114,7 +114,7 @@ final class ProblemWiring {
 
     /** Mounts the routes and starts the rounds. */
     void mount(RouteTable table, LeaderTasks leader) {
-        new ProblemRoutes(new ProblemService(store, monitor)).mount(table);
+        new ProblemRoutes(new ProblemService(monitor)).mount(table);
         table.onMissingUpgrade(() -> upgrades.record(clock.millis()));
         LeaderTasks everyNode = new LeaderTasks(core.threads(), () -> true);
         everyNode.every(ROUND_SECONDS, "problem-search", monitor::refresh);

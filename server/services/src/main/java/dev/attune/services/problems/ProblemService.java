@@ -5,7 +5,6 @@ import dev.attune.access.Principal;
 import dev.attune.api.ApiValues;
 import dev.attune.api.health.Finding;
 import dev.attune.api.health.ProblemList;
-import dev.attune.services.keyspace.KeyspaceClient;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,11 +12,11 @@ import java.util.Set;
 
 /** Lists the problems that a caller may see. Thread-safe; blocks. */
 public final class ProblemService {
-    private final KeyspaceClient store;
+
     private final ProblemMonitor monitor;
 
-    public ProblemService(KeyspaceClient store, ProblemMonitor monitor) {
-        this.store = store;
+    public ProblemService(ProblemMonitor monitor) {
+
         this.monitor = monitor;
     }
 

@@ -26,13 +26,13 @@ import java.util.stream.Stream;
 
 /** Finds the instances whose canary rule overrides a value of a staged rollout. A stage with them would test nothing. Thread-safe; blocks. */
 final class OverriddenInstances {
-    private final KeyspaceClient store;
+
     private final Transactions transactions;
     private final InstanceDirectory directory;
     private final FileSnapshot.SettingsCache cache = new FileSnapshot.SettingsCache();
 
     OverriddenInstances(KeyspaceClient store, InstanceDirectory directory) {
-        this.store = store;
+
         this.transactions = new Transactions(store);
         this.directory = directory;
     }

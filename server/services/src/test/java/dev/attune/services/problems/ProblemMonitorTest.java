@@ -110,7 +110,7 @@ final class ProblemMonitorTest {
     @Test
     void everyKnownCaller_mayAsk() {
         ServiceMatrix matrix = new ServiceMatrix();
-        matrix.row("ProblemService.list/2", Permission.KNOWN, by -> new ProblemService(store, monitor).list(by, true));
+        matrix.row("ProblemService.list/2", Permission.KNOWN, by -> new ProblemService(monitor).list(by, true));
         matrix.check(ProblemService.class);
     }
 }

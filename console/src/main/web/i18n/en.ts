@@ -602,7 +602,6 @@ export const en = {
   onlyRolloutEnds: "The file stays as it is, but its rollout ends.",
   rollbackUndoesEmergency: (keys: string) => `This undoes an emergency release of ${keys}.`,
   emergencyValue: "Emergency value",
-  rollbackKeepsSecrets: "Keep all current secrets",
   undoOnlyThis: "Undo only this",
   undoHelp: "The keys of this write get their earlier values. Later changes of other keys stay.",
   undoAborts: (rollout: number) => `This aborts rollout ${rollout}. Its instances return to the earlier values.`,
@@ -757,7 +756,8 @@ export const en = {
   addLabel: "Add label",
   view: "View",
   views: { table: "Table", text: "Text" },
-  secretHelp: "Write {secret} before a value to encrypt it.",
+  secretHelp:
+    "Passwords, and values after {secret}, are encrypted. The comment attune:plaintext KEY says that a password-like value is public.",
   restore: "Restore",
   fileDeleted: "This file was deleted.",
   content: "Content",
@@ -1019,6 +1019,9 @@ export const en = {
     `${name} created the token ${token} (${role}), which is still valid.`,
   createdUser: (name: string, user: string, role: string) =>
     `${name} created the user ${user} (${role}), and may know its password.`,
+  secretsChangedToo: "These secrets changed together with other keys. An earlier one may have been revoked.",
+  secretChoices: { keep: "Keep the current secrets", restore: "Restore the earlier secrets" },
+  decideOnSecrets: "Choose whether to keep or restore the secrets.",
   canaryTest: "Test on a canary",
   secondTest: "Second test",
   waitingForInstances: "Waiting for instances",

@@ -34,6 +34,8 @@ interface Props {
   title: string;
   plan: Live<WithWarnings<Plan>>;
   action: string;
+  /** What the user must still decide. */
+  blocked?: string | false;
   /** Requests an approval, and returns the change request. */
   submit: (message: string) => Promise<{ id: string }>;
   /** Releases the rollback, and returns the address of the page that shows its outcome, unless this one does. */
@@ -42,7 +44,7 @@ interface Props {
 }
 
 /** Confirms a rollback that the server has planned. Warnings and choices come first, because the diff can be long. */
-export function RollbackPlanDialog({ env, title, plan, action, submit, release, children }: Props) {
+export function RollbackPlanDialog({ env, title, plan, action, blocked, submit, release, children }: Props) {
   const [emergency, setEmergency] = useState(false);
   const [immediate, setImmediate] = useState(false);
   const retained = useRetained(plan);
@@ -65,7 +67,8 @@ export function RollbackPlanDialog({ env, title, plan, action, submit, release, 
       title={title}
       action={requests ? t.requestApproval : action}
       blocked={
-        !plan.value ? t.rollbackNotReady : files.length === 0 ? t.nothingToRollBack : checkPermission(locations, verb)
+        blocked ||
+        (!plan.value ? t.rollbackNotReady : files.length === 0 ? t.nothingToRollBack : checkPermission(locations, verb))
       }
       onSubmit={(values) => send(values.text("note")).then((page) => page && go(page))}
     >
@@ -105,7 +108,7 @@ export function RollbackPlanDialog({ env, title, plan, action, submit, release, 
   );
 }
 
-export function hasSecretChange({ keys }: RollbackPlanFile): boolean {
+function hasSecretChange({ keys }: RollbackPlanFile): boolean {
   return keys.some(({ before, after }) => before?.includes(MASK) && after !== undefined);
 }
 

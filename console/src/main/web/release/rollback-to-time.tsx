@@ -9,8 +9,9 @@ import { Checkbox } from "../ui/fields";
 import { Notice } from "../ui/status";
 import { fully } from "../ui/time";
 import { t } from "../i18n/words";
-import { RollbackPlanDialog, hasSecretChange, type ReleaseOptions } from "./rollback-plan";
+import { RollbackPlanDialog, type ReleaseOptions } from "./rollback-plan";
 import { write } from "./submit";
+import { Segments } from "../ui/button";
 
 /** What a rollback changes only on request. */
 const EXTRAS = ["shared", "secrets", "new"] as const;
@@ -29,18 +30,20 @@ interface Props {
 /** Shows what undoing all releases from a time on would change, and does it in one write. */
 export function RollbackToTimeDialog({ env, app, time, shared }: Props) {
   const [extras, setExtras] = useState<Partial<Record<Extra, boolean>>>(shared ? { shared } : {});
-  const [keepSecrets, setKeepSecrets] = useState(false);
+  // The plan no longer lists the secrets once the user has decided on them.
+  const [decision, setDecision] = useState<{ choice: string; secrets: RollbackPlanKept[] }>();
   const path = api`envs/${env}/rollback`;
   const scope = {
     to: time,
     app,
     shared: extras.shared,
-    secrets: extras.secrets,
-    keepSecrets: (keepSecrets && !extras.secrets) || undefined,
+    secrets: (decision ? decision.choice === "restore" : extras.secrets) || undefined,
+    keepSecrets: decision?.choice === "keep" || undefined,
     deleteNew: extras.new,
   };
   const plan = usePreview<RollbackPlan>(path, scope, ONCE);
-  const { files = [], kept = [], unreadable = [], digest } = useRetained(plan).value ?? {};
+  const { files = [], kept = [], unreadable = [], digest, undecidedSecrets } = useRetained(plan).value ?? {};
+  const rotated = decision?.secrets ?? undecidedSecrets;
 
   const release = async (options: ReleaseOptions) => {
     await write("POST", path, { query: { ...scope, digest, ...options } }, t.rolledBackToast);
@@ -51,6 +54,7 @@ export function RollbackToTimeDialog({ env, app, time, shared }: Props) {
     <RollbackPlanDialog
       env={env}
       plan={plan}
+      blocked={rotated && !decision && t.decideOnSecrets}
       title={`${t.rollBack} · ${app ? `${env} / ${app}` : env}`}
       action={t.rollBackFiles(files.length)}
       submit={(message) => mutate("POST", `${path}/submit`, { query: { ...scope, digest, message } })}
@@ -68,8 +72,20 @@ export function RollbackToTimeDialog({ env, app, time, shared }: Props) {
             </Notice>
           ),
       )}
+      {rotated && (
+        <div class="inset stack tight">
+          <strong>{t.secretsChangedToo}</strong>
+          <KeptEntries of={rotated} />
+          <Segments<string>
+            label={t.secretsChangedToo}
+            options={t.secretChoices}
+            value={decision?.choice ?? ""}
+            onChange={(choice) => setDecision({ choice, secrets: rotated })}
+          />
+        </div>
+      )}
       <p>{t.rollbackSince(fully(new Date(time)))}</p>
-      {EXTRAS.map((extra) => {
+      {EXTRAS.filter((extra) => extra !== "secrets" || !rotated).map((extra) => {
         const left = kept.filter(({ reason }) => reason === extra);
         return (
           (left.length > 0 || extra in extras) && (
@@ -80,21 +96,24 @@ export function RollbackToTimeDialog({ env, app, time, shared }: Props) {
             >
               <span>
                 {t.rollbackExtras[extra]}
-                {left.slice(0, NAMED_MAX).map((each) => (
-                  <small class="block">{describe(each)}</small>
-                ))}
-                {left.length > NAMED_MAX && <small>{t.furtherEntries(left.length - NAMED_MAX)}</small>}
+                <KeptEntries of={left} />
               </span>
             </Checkbox>
           )
         );
       })}
-      {!extras.secrets && (keepSecrets || files.some(hasSecretChange)) && (
-        <Checkbox checked={keepSecrets} onChange={() => setKeepSecrets(!keepSecrets)}>
-          {t.rollbackKeepsSecrets}
-        </Checkbox>
-      )}
     </RollbackPlanDialog>
+  );
+}
+
+function KeptEntries({ of }: { of: RollbackPlanKept[] }) {
+  return (
+    <>
+      {of.slice(0, NAMED_MAX).map((each) => (
+        <small class="block">{describe(each)}</small>
+      ))}
+      {of.length > NAMED_MAX && <small>{t.furtherEntries(of.length - NAMED_MAX)}</small>}
+    </>
   );
 }
 

@@ -428,7 +428,9 @@ class ConsoleEditingIT extends ConsoleFixture {
 
     @Test
     void plaintextPassword_isMarkedAsSecret_andItsReleasesArePurged() throws Exception {
-        String path = openNewFile("marked", "password=hunter2\n");
+        String path = "envs/prod/apps/marked/files/a.properties";
+        api("PUT", path + "?plaintext=true", "password=hunter2\n");
+        browser.open(path);
         browser.click("Mark password as secret");
         browser.click("Review and release");
         browser.confirm("Release to prod");

@@ -6,6 +6,7 @@ import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import dev.attune.client.AttuneClient;
 import dev.attune.harness.junit.Needs;
 import dev.attune.model.config.InstanceSpec;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,21 @@ class ConsoleUndoIT extends ConsoleFixture {
         browser.sees("checkout Emergency value");
         PlaywrightAssertions.assertThat(browser.page().getByText("This undoes an emergency release of checkout."))
                 .isInViewport();
+    }
+
+    @Test
+    void rollbackToATime_asksAboutSecretsThatChangedWithOtherKeys() throws Exception {
+        String other = prepareIncident("rotated").replace("z.yaml", "a.yaml");
+        browser.clickInRow("Larger pool", "Roll back to before this");
+        browser.assertBlocked("Roll back", "keep or restore the secrets");
+
+        browser.click("Keep the current secrets");
+        browser.holds("!document.querySelector('dialog').innerText.includes('changes a secret')");
+
+        browser.confirm("Roll back");
+
+        assertThat(download(other)).asString(StandardCharsets.UTF_8).startsWith("v: 1\n");
+        awaitContent(other + "?secrets=reveal&key=password", "two");
     }
 
     @Test

@@ -670,7 +670,12 @@ class ConsoleEditingIT extends ConsoleFixture {
         String applications = "envs/" + environment + "/apps/";
         awaitContent(applications + "shop/files/a.yaml", "attune.import: shared/db.yaml\r\n");
         awaitContent(applications + "shop/files/a.yaml?cluster=east", "attune.import: shared/db.yaml\r\npool: 20\r\n");
-        awaitContent(applications + "shared/files/db.yaml?secrets=reveal&key=password", password);
+        String reveal = applications + "shared/files/db.yaml?secrets=reveal&key=password";
+        if (!password.isEmpty()) awaitContent(reveal, password);
+        else
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(download(reveal))
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("Withheld from programs"));
         assertThat(api("GET", applications + "shared/files/db.yaml/settings", "")
                         .path("tags"))
                 .hasSize(2);

@@ -192,7 +192,8 @@ public final class SteppedRollouts {
                     };
             run(Operation.Put.of(
                     RolloutKeys.instance(record.environment(), record.number(), each.getKey()),
-                    RolloutRecordCodec.encode(new InstanceProgress(state, "", record.step(), clock.millis()))));
+                    RolloutRecordCodec.encode(new InstanceProgress(state, "", record.step(), clock.millis())
+                            .withPlacement(each.getValue().progress().placement()))));
             any = true;
         }
         return any;

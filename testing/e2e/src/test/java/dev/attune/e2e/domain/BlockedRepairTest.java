@@ -14,13 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class BlockedRepairTest extends VotingFixture {
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "set FILE size 1",
-                "set FILE size 1 --emergency -m outage",
-                "rollback FILE -y",
-                "rollback FILE -y --emergency -m outage",
-                "apply ENV/orders source --wait"
-            })
+            strings = {"set FILE size 1", "set FILE size 1 --emergency -m outage", "apply ENV/orders source --wait"})
     void oneRejection_namesAWayOutThatWorks(String template) throws Exception {
         write("source/app.properties", "size=1\n");
         put(file, "size=0\n");
@@ -34,6 +28,19 @@ final class BlockedRepairTest extends VotingFixture {
         ok(command + " --strategy immediate");
 
         await().until(() -> healthy.getString("size", "").equals("1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --emergency -m outage"})
+    void oneRejection_stopsNoRollback(String options) {
+        put(file, "size=0\n");
+        Config healthy = connectTwo();
+        connect("i3", new FullDisk());
+
+        assertThat(ok("rollback " + file + " -y" + options))
+                .contains("applied on 2 of 3", "orders/i3 rejected the release: disk is full");
+
+        assertThat(healthy.getString("size", "")).isEqualTo("1");
     }
 
     @ParameterizedTest

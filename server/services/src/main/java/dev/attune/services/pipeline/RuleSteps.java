@@ -33,7 +33,7 @@ public final class RuleSteps {
         FileSnapshot snapshot = admitter.read(view, file);
         GrayRule before = step.before();
         GrayRule after = step.after();
-        String name = Objects.requireNonNullElse(before, after).name();
+        String name = (before != null ? before : Objects.requireNonNull(after)).name();
         requireUnchanged(snapshot, name, step.base(), after);
         snapshot.findCanaryRule(name).ifPresent(now -> requireWayBack(snapshot, now, step));
         if (before == null) return new FileEdit.DropCanary(file, name);

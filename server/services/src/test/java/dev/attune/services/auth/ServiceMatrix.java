@@ -50,7 +50,7 @@ public final class ServiceMatrix {
         Set<String> methods = new TreeSet<>();
         for (Class<?> service : services) methods(service, methods);
 
-        assertThat(rows.keySet()).as("methods with a row").isEqualTo(methods);
+        assertThat(rows.keySet()).as("methods with a row").containsExactlyInAnyOrderElementsOf(methods);
         rows.forEach((method, row) -> callers.forEach((name, caller) -> assertThat(outcome(row, caller))
                 .as("%s by %s", method, name)
                 .isEqualTo(expected(row.needs, name, caller))));

@@ -4,6 +4,7 @@ import dev.attune.access.Permission;
 import dev.attune.access.Verb;
 import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.rollouts.StartRolloutRequest;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -28,6 +29,7 @@ final class RestartRoutes implements Routes {
                 .needs(Verb.RELEASE)
                 .query("message", "why, in your words")
                 .accepts(StartRolloutRequest.Restart.class)
+                .headers(ApiHeader.WRITE)
                 .returns(201, RolloutInfo.class)
                 .summary("Starts a rollout that restarts the instances that wait for a restart, and changes no file."));
     }

@@ -358,6 +358,8 @@ final class ServicesTest {
                 "FileService.sealed/3", Set.of(Verb.EDIT), by -> files.reader().sealed(by, FILE, "a"));
         matrix.row("FileService.opened/3", Set.of(Verb.READ_SECRET), by -> files.reader()
                 .opened(by, FILE, "a"));
+        matrix.row("FileService.keys/3", Set.of(Verb.READ), by -> files.reader()
+                .keys(by, FILE, files.reader().read(by, FILE, NOW)));
         matrix.row("FileService.keys/4", Set.of(Verb.READ), by -> files.reader()
                 .keys(by, FILE, Format.of(FILE.file()), TEXT));
         matrix.row("FileService.difference/5", Set.of(Verb.READ), by -> files.reader()

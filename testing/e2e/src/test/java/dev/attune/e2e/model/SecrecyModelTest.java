@@ -43,6 +43,7 @@ class SecrecyModelTest {
         POOL("pool.maxSize", "pool.max-size", "pool.max_size", "pool.limit"),
         HOST("mail.hostName", "mail.host-name", "mail.hostname", "mail.server");
 
+        @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
         final List<String> names;
 
         Setting(String... names) {

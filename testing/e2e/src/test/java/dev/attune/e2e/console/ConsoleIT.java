@@ -230,7 +230,7 @@ class ConsoleIT extends ConsoleFixture {
     void runningRollout_isLinkedFromItsFile_pausedAndAdvanced() throws Exception {
         rollOut("progressive", "23");
         browser.turnTo("envs/prod/apps/orders/files/application.yaml");
-        browser.sees("is changing this file");
+        browser.sees("Your write is in progress");
         browser.click("Open");
         browser.sees("Applied 1");
         browser.page().locator("main").getByText("Pause").click();

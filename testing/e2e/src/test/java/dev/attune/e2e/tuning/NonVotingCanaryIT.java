@@ -115,7 +115,8 @@ final class NonVotingCanaryIT {
         String release =
                 "release prod --strategy staged --stage 1:8 --guard default --wait --set staged/application.properties:";
 
-        assertThat(attune.refused("", (release + "status=500").split(" "))).contains("rolled back", "judged: errors");
+        assertThat(attune.refused("", (release + "status=500").split(" ")))
+                .contains("rolled back", "stopped on the canary staged/");
         assertThat(harmed).filteredOn(each -> each.application.equals("staged")).hasSize(1);
     }
 

@@ -13,6 +13,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -81,7 +82,10 @@ final class ReplyWriter {
         if (response.ended() || response.closed()) return Future.succeededFuture();
         response.setStatusCode(reply.status());
         for (Header each : ALWAYS) response.putHeader(each.name, each.value);
-        reply.headers().forEach(each -> response.putHeader(each.getKey(), each.getValue()));
+        for (Map.Entry<String, String> each : reply.headers())
+            if (each.getKey().equals(ApiHeader.WARNING.fieldName()))
+                response.headers().add(each.getKey(), each.getValue());
+            else response.putHeader(each.getKey(), each.getValue());
         var download = reply.download();
         var events = reply.events();
         if (raw.method().equals(HttpMethod.HEAD)) {

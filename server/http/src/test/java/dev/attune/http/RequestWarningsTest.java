@@ -43,6 +43,15 @@ class RequestWarningsTest {
     }
 
     @Test
+    void notesThatDoNotFitAProxysBuffer_areCounted() {
+        Reply reply = respondAfter(true, () -> {
+            for (int i = 0; i < 50; i++) RequestWarnings.addNote(i + "x".repeat(600));
+        });
+
+        assertThat(reply.headers()).extracting(Map.Entry::getValue).hasSize(3).endsWith("Notes omitted: 48 or more");
+    }
+
+    @Test
     void repeatedWarningWithAnyCharacters_arrivesOnceAndUnchanged() {
         String text = "订单 \"a\"\r\nSet-Cookie: 😀";
         String header = sendAfter(() -> {

@@ -51,9 +51,13 @@ public final class CredentialRule {
             Pattern.compile("(?s)(?:[a-z][a-z0-9+-]*+://|classpath\\*?:|file:|[A-Za-z]:[\\\\/]|\\.{1,2}/|~/).*+");
     private static final Pattern FILE_NAME = Pattern.compile("\\.(?:pem|key|der|jks|p8|p12|pfx|json|txt|html|ftl)$");
     private static final Pattern PATH = Pattern.compile("/[\\w./*{}-]*+");
-    /** The label of a field, a sentence, or words in a script that passwords are not typed in. */
-    private static final Pattern TEXT =
-            Pattern.compile("^(?:Password|Secret|Token|Senha):?$|^\\p{Lu}\\p{Ll}++ \\p{L}|[\\p{L}&&\\P{IsLatin}]{2}");
+    /** The label of a field, or a sentence. */
+    private static final Pattern TEXT = Pattern.compile("^(?:Password|Secret|Token|Senha):?$|^\\p{Lu}\\p{Ll}++ \\p{L}");
+    /** Words in a script that passwords are rarely typed in. */
+    private static final Pattern OTHER_SCRIPT = Pattern.compile("[\\p{L}&&\\P{IsLatin}]{2}");
+    /** One word that has an ASCII letter or digit. */
+    private static final Pattern TYPED = Pattern.compile("[^\\sA-Za-z0-9]*+[A-Za-z0-9]\\S*+");
+
     /** A number, a duration, or the name of a header or parameter. */
     private static final Pattern SETTING = Pattern.compile(
             "(?i)-?\\d{1,15}+[a-z]{0,2}|PT?\\d++[dhms]|authorization|bearer|x-[a-z-]++|(?:access|refresh|auth)?[_-]?token"
@@ -75,11 +79,18 @@ public final class CredentialRule {
 
     /** Returns whether a value is a credential in plaintext. One with a placeholder is none, because encryption would disable that. */
     public static boolean matches(String key, String value) {
-        if (value.isBlank() || value.contains("${") || value.contains(SecretSyntax.MASK) || SecretMarks.isSecret(value))
-            return false;
+        if (value.isBlank()
+                || hasPlaceholder(value)
+                || value.contains(SecretSyntax.MASK)
+                || SecretMarks.isSecret(value)) return false;
         String stripped = value.strip();
         return (hasForm(stripped) || hasName(key, stripped))
                 && !STAND_IN.matcher(stripped).matches();
+    }
+
+    private static boolean hasPlaceholder(String value) {
+        int start = value.indexOf("${");
+        return start >= 0 && value.indexOf('}', start) > 0;
     }
 
     /** Returns whether a text has a private key in PEM format. */
@@ -108,6 +119,8 @@ public final class CredentialRule {
                 || (count > 1 && QUALIFIERS.contains(words.get(count - 2)))
                 || (count > 2 && words.get(0).equals("logging") && words.get(1).equals("level"))
                 || isOtherValue(value)) return false;
+        if (OTHER_SCRIPT.matcher(value).find())
+            return isPassword(name, last) && TYPED.matcher(value).matches();
         if (isPassword(name, last)) return true;
         return TOKEN_NAME.matcher(name).find() ? !SETTING.matcher(value).matches() : isRandom(value);
     }

@@ -7,8 +7,15 @@ import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.Bytes;
 import dev.attune.model.text.TextFile;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -34,14 +41,49 @@ public final class Credentials {
                         && CredentialRule.matches(
                                 each.key(), content.keys() == null ? unquote(each.value()) : each.value()))
                     found.add(each);
-        if (found.isEmpty()) return found;
+        removePublic(content, found);
+        return found;
+    }
+
+    private static void removePublic(Document content, Collection<NamedValue> found) {
+        if (found.isEmpty()) return;
         Set<String> exempt = DECLARATION
                 .matcher(content.text())
                 .results()
                 .map(each -> each.group(1))
                 .collect(Collectors.toSet());
         found.removeIf(each -> exempt.contains(each.key()));
+    }
+
+    /** Returns the credentials of a properties file that a later line with the same key overrides, by their offsets in the text. */
+    public static Map<Integer, NamedValue> findOverridden(Document content) {
+        Map<Integer, NamedValue> found = new TreeMap<>();
+        if (content.format() != Format.PROPERTIES) return found;
+        for (var part : content.documents()) {
+            String text = content.text().substring(part.start(), part.end());
+            // Most files have a key for each line that is no comment.
+            if (text.lines()
+                            .filter(line -> !line.isEmpty() && line.charAt(0) != '#')
+                            .count()
+                    <= part.keys().size()) continue;
+            Map<String, MatchResult> last = new HashMap<>();
+            NamedValue.LINE.matcher(text).results().forEach(line -> {
+                MatchResult earlier = last.put(line.group(2), line);
+                if (earlier != null && CredentialRule.matches(earlier.group(2), earlier.group(3)))
+                    found.put(part.start() + earlier.start(3), new NamedValue(earlier.group(2), earlier.group(3)));
+            });
+        }
+        removePublic(content, found.values());
         return found;
+    }
+
+    private static Document maskOverridden(Document content) {
+        Map<Integer, NamedValue> overridden = findOverridden(content);
+        if (overridden.isEmpty()) return content;
+        List<TextEdit> masks = new ArrayList<>();
+        overridden.forEach((start, each) ->
+                masks.add(new TextEdit(start, start + each.value().length(), SecretSyntax.MASK)));
+        return content.withContent(Bytes.utf8(TextEdit.applyAll(masks, content.text())));
     }
 
     private static boolean isPrivateKey(Document content) {
@@ -71,8 +113,8 @@ public final class Credentials {
     /** Masks two versions of a file so that a changed credential still differs. */
     public static Masked mask(String file, Format format, String older, String newer, ParseLimits limits) {
         if (format == Format.BINARY) return new Masked(older, newer);
-        Document before = parse(file, format, older, limits);
-        Document after = parse(file, format, newer, limits);
+        Document before = maskOverridden(parse(file, format, older, limits));
+        Document after = maskOverridden(parse(file, format, newer, limits));
         Set<NamedValue> known = find(before);
         return new Masked(mask(before, known, known), mask(after, find(after), known));
     }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /** A value of a content under its key, in any profile. In plain text, it is the rest of a line that starts with {@code NAME=} or {@code NAME:}. */
 public record NamedValue(String key, String value) {
-    private static final Pattern LINE =
+    static final Pattern LINE =
             Pattern.compile("(?m)^([ \\t]*+(?:export[ \\t]++)?([A-Za-z_][\\w.-]*+)[ \\t]*+[=:][ \\t]*+)(.*+)$");
     private static final Pattern INDEX = Pattern.compile("\\[\\d++]");
 

@@ -1,20 +1,25 @@
 package dev.attune.config.edit;
 
 import dev.attune.config.format.Document;
+import dev.attune.config.format.Documents;
 import dev.attune.config.format.Part;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.model.Bytes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Compares the secrets of a content with another version of the same file. It decrypts nothing. */
 public final class SecretComparison {
     private static final Pattern LONE_PLACEHOLDER = Pattern.compile("\\$\\{[^{}:]++}");
+    private static final Pattern REST_OF_LINE = Pattern.compile("\\{sealed:[^\\r\\n]*+");
 
     private final Document secret;
     private final Document other;
@@ -61,6 +66,60 @@ public final class SecretComparison {
                             && !profiles.getOrDefault(profile, Map.of()).containsKey(key)) missing.add(key);
                 }));
         return missing;
+    }
+
+    /** Returns the encrypted values of a content by their keys and profiles. A file that is encrypted as a whole has its own name. */
+    public static Map<String, String> listSecrets(Document content) {
+        if (SecretSyntax.isOneEncryptedValue(content.bytes()))
+            return Map.of(content.file(), content.bytes().toUtf8());
+        if (content.keys() == null) return new SecretLines(content.text()).listSecrets();
+        Map<String, String> named = new LinkedHashMap<>();
+        groupByProfile(content)
+                .forEach((scope, keys) -> keys.forEach((key, value) -> {
+                    if (SecretMarks.isSecret(value)) named.put(toName(scope, key), value);
+                }));
+        return named;
+    }
+
+    private static String toName(String scope, String key) {
+        return scope.isEmpty() ? key : key + " (profile " + scope + ")";
+    }
+
+    /**
+     * Returns the other version with these secrets in place of its own. Fails if one would end up in another element of a list.
+     *
+     * @param names those that {@link #listSecrets} returns for both versions
+     */
+    public Bytes keepSecrets(Set<String> names) {
+        Map<String, String> kept = listSecrets(secret);
+        if (other.keys() == null) {
+            Map<String, String> replacements = new HashMap<>();
+            listSecrets(other).forEach((name, value) -> {
+                if (names.contains(name)) replacements.put(value, kept.getOrDefault(name, value));
+            });
+            if (SecretSyntax.isOneEncryptedValue(other.bytes())) return secret.bytes();
+            return Documents.read(other.bytes())
+                    .encoded(REST_OF_LINE
+                            .matcher(other.text())
+                            .replaceAll(each ->
+                                    Matcher.quoteReplacement(replacements.getOrDefault(each.group(), each.group()))));
+        }
+        KeyEdits.requireAffordable(names.size(), other.bytes().size());
+        Map<String, Map<String, String>> stored = groupByProfile(secret);
+        Document result = other;
+        for (var profile : groupByProfile(other).entrySet())
+            for (String key : profile.getValue().keySet()) {
+                String scope = profile.getKey();
+                String value = kept.get(toName(scope, key));
+                if (value == null || !names.contains(toName(scope, key))) continue;
+                NamedSecrets.requireSameElement(key, stored.getOrDefault(scope, Map.of()), profile.getValue());
+                // An alias in YAML changes with its anchor.
+                result = KeyEdits.apply(
+                        result,
+                        new KeyEdit(key, value, LiteralType.STRING, scope),
+                        (alias, now) -> now.equals(kept.get(toName(scope, alias))));
+            }
+        return result.bytes();
     }
 
     private List<String> findKeys(Predicate<String> matchesOtherValue) {

@@ -42,6 +42,15 @@ final class SecretLines {
         return secrets.size() == 1 ? Optional.of(secrets.get(0)) : Optional.empty();
     }
 
+    /** Returns the secrets by their names, except those that share a name. */
+    Map<String, String> listSecrets() {
+        Map<String, String> named = new LinkedHashMap<>();
+        secretsByPrefix.forEach((prefix, secrets) -> {
+            if (secrets.size() == 1) named.put(toName(prefix), secrets.get(0));
+        });
+        return named;
+    }
+
     /** Returns the names of the secrets for which the other lines have a plaintext line instead. */
     List<String> findPlaintext(SecretLines other) {
         return findLost(other)

@@ -30,6 +30,9 @@ final class CredentialsTest {
                 "DB_PASSWORD=123456",
                 "spring.mail.password=abcd efgh ijkl mnop",
                 "users[0].pwd=x",
+                "db.password=密码Zq9k1x",
+                "db.password=Zq9k2x密码",
+                "db.password=Zq9k4x${a",
                 "oauth.clientSecret=/k3Jd8s0Qm2Lx9Vb7Tn4",
                 "jwt.secret=a long phrase",
                 "minio.secret-key=minioadmin",
@@ -67,6 +70,7 @@ final class CredentialsTest {
                 "login.password=Password",
                 "errors.password=Enter your password",
                 "login.password=密码",
+                "login.password=至少 8 位密码",
                 "logging.level.com.example.token=DEBUG",
                 "jwt.access-token=30m",
                 "jwt.token=Authorization",
@@ -153,6 +157,15 @@ final class CredentialsTest {
         assertThat(Credentials.mask("tls.key", Format.of("tls.key"), "", PEM, ParseLimits.DEFAULT)
                         .after())
                 .isEqualTo("•••••• (new secret)");
+    }
+
+    @Test
+    void masks_hideAnOverriddenLine() {
+        String text = "a.pwd=first\r\na.pwd=second\r\nb=1\r\nb=2";
+
+        assertThat(Credentials.mask("a.properties", Format.PROPERTIES, text, "", ParseLimits.DEFAULT)
+                        .before())
+                .isEqualTo("a.pwd=••••••\r\na.pwd=••••••\r\nb=1\r\nb=2");
     }
 
     /** A quadratic rule would need hours. */

@@ -47,9 +47,13 @@ final class NamedSecretsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"A=S1;B=typed", "A=S1;#B=S2;B = 'typed'", "B=typed;A={secret}x"})
-    void retypedSecretOfATextFile_isRefused(String given) {
-        assertThatThrownBy(() -> SecretMarks.replaceKeepingSecrets("a.env", toContent("A=S1;B=S2"), toContent(given)))
-                .hasMessageContaining("B is a secret");
+    void retypedSecretOfATextFile_isEncrypted(String given) {
+        Bytes marked = SecretMarks.replaceKeepingSecrets("a.env", toContent("A=S1;B=S2"), toContent(given));
+
+        assertThat(SecretMarks.encrypt("a.env", marked, plaintext -> "{sealed:1.k1.a~new}")
+                        .text())
+                .containsPattern("(?m)^B ?= ?\\{sealed:1.k1.a~new}$")
+                .doesNotContain("typed");
     }
 
     private static Bytes fill(String file, String current, String given) {

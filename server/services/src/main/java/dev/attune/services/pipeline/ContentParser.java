@@ -9,6 +9,7 @@ import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.format.TextPosition;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.StoredRelease;
@@ -87,11 +88,28 @@ final class ContentParser {
         Document next = encrypt(snapshot.file(), snapshot.format(), content);
         if (options.plaintext()) return next;
         Set<NamedValue> selected = selectSecrets(snapshot, replaced, next, options, ContentParser::requirePlaceholder);
+        requireNoOverriddenCredential(snapshot, replaced, next);
         Set<NamedValue> credentials = Credentials.find(next);
         for (StoredRelease each : replaced)
             if (!credentials.isEmpty()) credentials.removeAll(Credentials.find(snapshot.parse(each)));
         selected.addAll(credentials);
         return encryptUnmarked(snapshot, replaced, next, selected);
+    }
+
+    /** Only a value that takes effect can be encrypted. */
+    private static void requireNoOverriddenCredential(
+            FileSnapshot snapshot, List<StoredRelease> replaced, Document next) {
+        Map<Integer, NamedValue> overridden = Credentials.findOverridden(next);
+        if (overridden.isEmpty()) return;
+        Set<NamedValue> stored = new HashSet<>();
+        for (StoredRelease each : replaced)
+            stored.addAll(Credentials.findOverridden(snapshot.parse(each)).values());
+        overridden.forEach((start, each) -> {
+            if (!stored.contains(each))
+                throw TextPosition.of(next.text(), start)
+                        .invalid("a later line overrides this value of " + each.key()
+                                + ", so it would be stored in plaintext (expected: remove this line)");
+        });
     }
 
     /** Returns the current content with its evident credentials encrypted. */
@@ -207,7 +225,14 @@ final class ContentParser {
     private Document parse(FileSnapshot snapshot, List<StoredRelease> replaced, Bytes content, SecretOptions options) {
         LIMITS.requireSize(content);
         Bytes marked = snapshot.current() == 0 ? content : fillNamedSecrets(snapshot, replaced.get(0), content);
-        if (!options.plaintext()) for (StoredRelease each : replaced) marked = restoreMarks(snapshot, each, marked);
+        if (!options.plaintext())
+            for (StoredRelease each : replaced) {
+                Bytes restored = restoreMarks(snapshot, each, marked);
+                // An empty value over a secret has become a bare mark.
+                if (snapshot.current() > 0 && !restored.equals(marked))
+                    restored = fillNamedSecrets(snapshot, each, restored);
+                marked = restored;
+            }
         return encryptNext(snapshot, replaced, marked, options);
     }
 

@@ -74,6 +74,11 @@ public final class Secrets {
         return SecretSyntax.findEncrypted(text);
     }
 
+    /** Returns the value with an ID in place of each secret. A key rotation keeps the ID, and it needs no key. */
+    public static String identify(String value) {
+        return replace(value, ValueCipher::readId);
+    }
+
     /** Returns the names of the secrets of a content that have no value. */
     public static List<String> listUnset(Coordinate file, Format format, Bytes content) {
         if (!SecretSyntax.hasUnset(content)) return List.of();

@@ -367,7 +367,13 @@ public final class ApplyService {
         ManagedFile stored = ManagedFile.decode(found.orElse(null));
         if (origin.isPresent())
             return List.of(new ManagedFile(
-                            source.name(), origin.get(), stored.author(), stored.secrets(), stored.ciphers(), null)
+                            source.name(),
+                            origin.get(),
+                            stored.author(),
+                            stored.secrets(),
+                            stored.ciphers(),
+                            stored.values(),
+                            null)
                     .put(file));
         return stored.source().equals(source.name()) ? List.of(Operation.Delete.of(ManagedFile.key(file))) : List.of();
     }

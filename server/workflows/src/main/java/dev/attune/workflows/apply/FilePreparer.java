@@ -268,6 +268,10 @@ final class FilePreparer {
         transfer.unset().values().forEach(matcher::addSupplied);
         Document encrypted = encrypt(file, format, transfer.content(), matcher);
         Bytes declared = matcher.reuse(encrypted.bytes(), current);
+        if (!isOnlyValidated(desired)) declared = matcher.keepChanged(format, declared, stored.current);
+        addedBytes += matcher.ofSource().values().values().stream()
+                .mapToLong(each -> each.encrypted().length())
+                .sum();
         addedBytes += 2L * Math.max(0, declared.size() - given.size());
         return new Resolved(
                 stored.hasFormat(format) ? keepServerValues(desired, stored, declared) : declared, encrypted, transfer);

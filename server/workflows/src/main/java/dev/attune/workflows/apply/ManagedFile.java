@@ -11,6 +11,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.files.FileRequests;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param author who applied the file last
  * @param secrets the fingerprints of the ciphertexts whose plaintext that author supplied
  * @param ciphers the fingerprints of the source's {@link ForeignCiphers}; null for none
+ * @param values the values that the source has for secrets, which that author supplied; null for none
  * @param submission null if the source had the current content when this record was written
  */
 record ManagedFile(
@@ -28,8 +30,9 @@ record ManagedFile(
         String author,
         List<String> secrets,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> ciphers,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable Map<String, SourceSecrets.Value> values,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Submission submission) {
-    static final ManagedFile NONE = new ManagedFile("", "", "", List.of(), null, null);
+    static final ManagedFile NONE = new ManagedFile("", "", "", List.of(), null, null, null);
 
     private static final String FOLDER = "apply/file/";
     private static final int ORIGIN_LENGTH_MAX = 1_024;

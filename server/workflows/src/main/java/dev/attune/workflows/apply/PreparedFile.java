@@ -117,13 +117,15 @@ record PreparedFile(
                         author.name(),
                         secrets.findSupplied(content, current),
                         secrets.ciphers().fingerprints(),
+                        secrets.ofSource().values(),
                         submission)
                 .put(file));
     }
 
-    /** Returns whether the source has changed nothing but ciphertexts that secrets replace. */
+    /** Returns whether the source has changed nothing but values in whose place the current secrets stay. */
     boolean changesOnlyCiphers() {
-        return state == DriftState.SAME && !secrets.ciphers().changed().isEmpty();
+        return state == DriftState.SAME
+                && (!secrets.ciphers().changed().isEmpty() || secrets.ofSource().outdatesRecord());
     }
 
     boolean needsRelease() {
@@ -225,6 +227,11 @@ record PreparedFile(
             warnings.add(WarningCode.CIPHER_NOT_DECRYPTED.with("the source has a new {cipher} value for "
                     + String.join(", ", ciphers.changed()) + ", but the secret in Attune stays. To change it, run: "
                     + describeSet(ciphers.changed())));
+        List<String> uncompared = secrets.ofSource().uncompared();
+        if (!uncompared.isEmpty())
+            warnings.add(WarningCode.SECRET_IN_PLAINTEXT.with("the secret " + String.join(", ", uncompared)
+                    + " was changed in Attune and stays, because this token cannot tell whether the source's value is new."
+                    + " To change it, run: " + describeSet(uncompared)));
         return warnings;
     }
 

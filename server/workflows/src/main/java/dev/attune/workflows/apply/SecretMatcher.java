@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -37,6 +38,9 @@ final class SecretMatcher {
     private final Set<String> supplied = new HashSet<>();
     private final Set<String> rollingOut = new LinkedHashSet<>();
     private final Set<String> knownCiphers;
+    private final Map<String, SourceSecrets.Value> recorded;
+    private final boolean recordedByCaller;
+    private SourceSecrets ofSource = SourceSecrets.none(Bytes.EMPTY);
     private ForeignCiphers ciphers = ForeignCiphers.none(Bytes.EMPTY);
 
     SecretMatcher(Secrets secrets, Coordinate file, Principal caller, ManagedFile managed) {
@@ -44,7 +48,9 @@ final class SecretMatcher {
         this.file = file;
         this.caller = caller;
         this.knownCiphers = Set.copyOf(ApiValues.orEmpty(managed.ciphers()));
-        this.suppliedEarlier = managed.author().equals(caller.name()) ? Set.copyOf(managed.secrets()) : Set.of();
+        this.recorded = Objects.requireNonNullElse(managed.values(), Map.of());
+        this.recordedByCaller = managed.author().equals(caller.name());
+        this.suppliedEarlier = recordedByCaller ? Set.copyOf(managed.secrets()) : Set.of();
     }
 
     /** Returns a source's content with the current secrets in place of another server's ciphertexts. */
@@ -65,6 +71,45 @@ final class SecretMatcher {
     /** Returns what {@link #replaceCiphers} has found. */
     ForeignCiphers ciphers() {
         return ciphers;
+    }
+
+    /** Returns a source's encrypted content with the secrets that were changed in Attune, unless the source has new values for them. */
+    Bytes keepChanged(Format format, Bytes declared, Optional<StoredRelease> current) {
+        if (supplied.isEmpty()) return declared;
+        ofSource = SourceSecrets.merge(
+                Document.storedOrBinary(file.file(), format, declared, NodeLimits.parsing()),
+                current.filter(each -> each.formatOf(file.file()) == format)
+                        .map(each -> Document.storedOrBinary(
+                                file.file(), format, each.release().text(), NodeLimits.parsing()))
+                        .orElse(null),
+                recorded,
+                this);
+        return ofSource.content();
+    }
+
+    /** Returns what {@link #keepChanged} has found. */
+    SourceSecrets ofSource() {
+        return ofSource;
+    }
+
+    /** Returns whether the caller supplied all secrets of a value in this request. */
+    boolean isSupplied(String value) {
+        return supplied.containsAll(Secrets.tokens(value));
+    }
+
+    /** Returns whether the caller may compare a value of the source's record, and this node still has its encryption key. */
+    boolean canCompareRecorded(String value) {
+        return (recordedByCaller || !Secrets.isMasked(file, value, caller.rights()))
+                && Secrets.tokens(value).stream().allMatch(each -> decrypt(each).isPresent());
+    }
+
+    /** Returns whether two values have the same secrets, and the same text around them. */
+    boolean isEqual(String one, String other) {
+        return Secrets.mask(one).equals(Secrets.mask(other)) && decryptAll(one).equals(decryptAll(other));
+    }
+
+    private List<Optional<Bytes>> decryptAll(String value) {
+        return Secrets.tokens(value).stream().map(this::decrypt).toList();
     }
 
     /** Records a ciphertext whose plaintext the caller supplied in this request, and returns it. */

@@ -208,6 +208,66 @@ final class ApplyTest extends SharedNodeFixture {
     }
 
     @Test
+    void secretThatWasChangedInAttune_staysUntilTheSourceHasANewValue() throws Exception {
+        InProcessCli pipeline = node.as("rotator", "publisher");
+        write("rotated/app.yaml", "size: 1\ndb.password: one\n");
+        write("rotated/app.env", "TOKEN_PASSWORD=uno\n");
+        assertThat(ok(pipeline, "apply rotated/a rotated"))
+                .contains("app.yaml: db.password", "app.env: TOKEN_PASSWORD");
+        ok("set rotated/a/app.yaml db.password two");
+        put("rotated/a/app.env", "TOKEN_PASSWORD=dos\n");
+        ok(pipeline, "apply rotated/a rotated --check");
+        ok("apply rotated/a rotated --check");
+
+        write("rotated/app.yaml", "size: 2\ndb.password: one\n");
+        assertThat(ok(pipeline, "apply rotated/a rotated")).doesNotContain("new secret");
+        ok(pipeline, "apply rotated/a rotated --check");
+        InProcessCli successor = node.as("successor", "publisher");
+        assertThat(ok(successor, "apply rotated/a rotated")).contains("db.password was changed in Attune and stays");
+        ok(successor, "apply rotated/a rotated --check");
+        assertThat(ok("get rotated/a/app.yaml --reveal")).contains("size: 2", "two");
+        assertThat(ok("get rotated/a/app.env --reveal")).contains("dos");
+
+        write("rotated/app.yaml", "size: 2\ndb.password: three\n");
+        ok(successor, "apply rotated/a rotated");
+        assertThat(ok("get rotated/a/app.yaml --reveal")).contains("three");
+
+        ok("set rotated/a/app.yaml db.password four");
+        write("rotated/app.yaml", "size: 2\ndb.password: four\n");
+        ok("apply rotated/a rotated");
+        ok("set rotated/a/app.yaml db.password five");
+        ok("apply rotated/a rotated --check");
+    }
+
+    @Test
+    void emptyValueOfTheSource_keepsASecret() throws Exception {
+        write("blank/app.yaml", "redis:\n  password:\n  port: 1\n");
+        write("blank/db.properties", "db.password=\n");
+        ok("apply blank/a blank");
+        ok("set blank/a/app.yaml redis.password hunter1");
+        ok("set blank/a/db.properties db.password hunter2");
+
+        assertThat(ok("apply blank/a blank")).doesNotContain("new secret");
+        ok("apply blank/a blank --check");
+        assertThat(ok("application effective blank/a --reveal")).contains("hunter1", "hunter2");
+    }
+
+    @Test
+    void unusualPassword_isEncryptedOrRefused() throws Exception {
+        write("unusual/db.properties", "db.password=first\ndb.password=second\n");
+        assertThat(exits(2, "apply unusual/a unusual")).contains("line 1").doesNotContain("first", "second");
+
+        write("unusual/db.properties", "db.password=Zq9k4x${a\n");
+        assertThat(ok("apply unusual/a unusual")).doesNotContain("Zq9k");
+        assertThat(ok("get unusual/a/db.properties")).doesNotContain("Zq9k");
+        try (AttuneClient client = connect();
+                Config instance = client.config(InstanceSpec.of("i1", "unusual", "a"))) {
+            assertThat(instance.awaitServer(Duration.ofMinutes(1))).isTrue();
+            assertThat(instance.getString("db.password", "")).isEqualTo("Zq9k4x${a");
+        }
+    }
+
+    @Test
     void markingAValueAsSecret_namesTheReleasesThatShowIt() {
         put("marked/a/app.yaml", "size: 1\n");
         ok("set marked/a/app.yaml password hunter2 --plaintext");

@@ -81,6 +81,17 @@ public final class SecretComparison {
         return named;
     }
 
+    /** Returns the values of a content, encrypted or not, by the names that {@link #listSecrets} uses. */
+    public static Map<String, String> listValues(Document content) {
+        Map<String, String> named = new LinkedHashMap<>();
+        if (content.keys() == null) NamedValue.list(content).forEach(each -> named.put(each.key(), each.value()));
+        else
+            groupByProfile(content)
+                    .forEach((scope, keys) -> keys.forEach((key, value) -> named.put(toName(scope, key), value)));
+        named.putAll(listSecrets(content));
+        return named;
+    }
+
     private static String toName(String scope, String key) {
         return scope.isEmpty() ? key : key + " (profile " + scope + ")";
     }

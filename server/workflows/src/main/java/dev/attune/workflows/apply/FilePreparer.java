@@ -268,7 +268,9 @@ final class FilePreparer {
         transfer.unset().values().forEach(matcher::addSupplied);
         Document encrypted = encrypt(file, format, transfer.content(), matcher);
         Bytes declared = matcher.reuse(encrypted.bytes(), current);
-        if (!isOnlyValidated(desired)) declared = matcher.keepChanged(format, declared, stored.current);
+        if (!isOnlyValidated(desired))
+            declared = matcher.keepChanged(
+                    format, declared, stored.current, () -> ManualEdits.findApplied(reads, file, stored.base()));
         addedBytes += matcher.ofSource().values().values().stream()
                 .mapToLong(each -> each.encrypted().length())
                 .sum();

@@ -9,6 +9,7 @@ import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Digests;
 import dev.attune.model.config.Release;
 import dev.attune.model.config.ReleaseKind;
@@ -65,15 +66,33 @@ final class ManualEdits {
                 .orElse(new Found(file.base(), List.of()));
     }
 
+    /** Returns the newest release that has the source's content, from this one backwards. Empty if it is not retained, or too far back. */
+    static Optional<StoredRelease> findApplied(KeyspaceClient store, Coordinate file, long newest) {
+        KeyValue record = store.one(ManagedFile.key(file), ReadLevel.STALE).orElse(null);
+        if (record == null) return Optional.empty();
+        ManagedFile.Submission last = ManagedFile.decode(record).submission();
+        long number = newest;
+        long bytes = 0;
+        for (int i = 0; number > 0 && i < RELEASES_MAX && bytes <= BYTES_MAX; i++) {
+            Optional<StoredRelease> stored =
+                    store.one(FileKeys.release(file, number), ReadLevel.STALE).map(StoredRelease::decode);
+            if (stored.isEmpty() || isFromSource(store, file, stored.get().release(), last, record)) return stored;
+            number = stored.get().release().parent();
+            bytes += stored.get().release().text().size();
+        }
+        return Optional.empty();
+    }
+
     private Found search(KeyValue record) {
         ManagedFile.Submission last = ManagedFile.decode(record).submission();
         StoredRelease newer = read(file.base());
-        if (newer == null || isFromSource(newer.release(), last, record)) return new Found(file.base(), List.of());
+        if (newer == null || isFromSource(store, file.file(), newer.release(), last, record))
+            return new Found(file.base(), List.of());
         Map<String, String> wanted =
                 readValues(file.settings().formatOf(file.file().file()), file.content());
         Set<String> open = listDifferent(readValues(newer), wanted);
         List<String> notes = new ArrayList<>();
-        while (newer != null && !isFromSource(newer.release(), last, record)) {
+        while (newer != null && !isFromSource(store, file.file(), newer.release(), last, record)) {
             Release release = newer.release();
             if (release.kind() == ReleaseKind.ROLLBACK) {
                 newer = findRestored(release);
@@ -91,11 +110,16 @@ final class ManualEdits {
     }
 
     /** A record has no submission if the source has adopted the file as it was, or if an earlier version wrote it. */
-    private boolean isFromSource(Release release, ManagedFile.@Nullable Submission last, KeyValue record) {
+    private static boolean isFromSource(
+            KeyspaceClient store,
+            Coordinate file,
+            Release release,
+            ManagedFile.@Nullable Submission last,
+            KeyValue record) {
         if (last == null)
             return release.revision() <= record.modRevision()
                     || !new ReleaseChanges(store)
-                            .find(file.file().environment(), release)
+                            .find(file.environment(), release)
                             .isEmpty();
         // The id is random, and a search for the write of each file would slow every run down.
         return release.number() <= last.applied() || release.message().endsWith(ChangeSuffix.encode(last.change()));

@@ -3,6 +3,7 @@ package dev.attune.workflows.apply;
 import dev.attune.access.Principal;
 import dev.attune.api.ApiValues;
 import dev.attune.config.edit.ForeignCiphers;
+import dev.attune.config.edit.SecretComparison;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
@@ -24,7 +25,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes unchanged secrets, although each encryption gives another ciphertext. A match confirms a guess, so a stored secret is
@@ -40,6 +43,8 @@ final class SecretMatcher {
     private final Set<String> knownCiphers;
     private final Map<String, SourceSecrets.Value> recorded;
     private final boolean recordedByCaller;
+    private Supplier<Optional<StoredRelease>> applied = Optional::empty;
+    private @Nullable Map<String, String> appliedValues;
     private SourceSecrets ofSource = SourceSecrets.none(Bytes.EMPTY);
     private ForeignCiphers ciphers = ForeignCiphers.none(Bytes.EMPTY);
 
@@ -73,18 +78,44 @@ final class SecretMatcher {
         return ciphers;
     }
 
-    /** Returns a source's encrypted content with the secrets that were changed in Attune, unless the source has new values for them. */
-    Bytes keepChanged(Format format, Bytes declared, Optional<StoredRelease> current) {
+    /**
+     * Returns a source's encrypted content with the secrets that were changed in Attune, unless the source has new values for them.
+     *
+     * @param applied finds the source's last release
+     */
+    Bytes keepChanged(
+            Format format, Bytes declared, Optional<StoredRelease> current, Supplier<Optional<StoredRelease>> applied) {
         if (supplied.isEmpty()) return declared;
+        this.applied = applied;
         ofSource = SourceSecrets.merge(
                 Document.storedOrBinary(file.file(), format, declared, NodeLimits.parsing()),
                 current.filter(each -> each.formatOf(file.file()) == format)
                         .map(each -> Document.storedOrBinary(
                                 file.file(), format, each.release().text(), NodeLimits.parsing()))
                         .orElse(null),
-                recorded,
                 this);
         return ofSource.content();
+    }
+
+    /**
+     * Returns the value that the source last had for a secret; null if it is unknown.
+     *
+     * @param search whether to consult the source's last release. The record lacks the values of an adopted file, and those that were plaintext
+     */
+    SourceSecrets.@Nullable Value findRecorded(String name, boolean search) {
+        if (recorded.containsKey(name) || !search) return recorded.get(name);
+        if (appliedValues == null)
+            appliedValues = applied.get()
+                    .map(each -> SecretComparison.listValues(Document.storedOrBinary(
+                            file.file(),
+                            each.formatOf(file.file()),
+                            each.release().text(),
+                            NodeLimits.parsing())))
+                    .orElse(Map.of());
+        String value = appliedValues.getOrDefault(name, "");
+        if (value.isEmpty() || SecretSyntax.hasUnset(value)) return null;
+        return new SourceSecrets.Value(
+                Secrets.tokens(value).isEmpty() ? addSupplied(secrets.sealed(file, value)) : value, "");
     }
 
     /** Returns what {@link #keepChanged} has found. */
@@ -97,9 +128,11 @@ final class SecretMatcher {
         return supplied.containsAll(Secrets.tokens(value));
     }
 
-    /** Returns whether the caller may compare a value of the source's record, and this node still has its encryption key. */
-    boolean canCompareRecorded(String value) {
-        return (recordedByCaller || !Secrets.isMasked(file, value, caller.rights()))
+    /** Returns whether the caller may compare a result of {@link #findRecorded}, and this node still has its encryption key. */
+    boolean canCompareRecorded(String name, String value) {
+        return ((recordedByCaller && recorded.containsKey(name))
+                        || isSupplied(value)
+                        || Secrets.tokens(value).stream().allMatch(this::mayCompare))
                 && Secrets.tokens(value).stream().allMatch(each -> decrypt(each).isPresent());
     }
 

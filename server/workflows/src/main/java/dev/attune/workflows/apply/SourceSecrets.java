@@ -35,8 +35,7 @@ record SourceSecrets(Bytes content, Map<String, Value> values, List<String> unco
     }
 
     /** @param current null for a new file */
-    static SourceSecrets merge(
-            Document given, @Nullable Document current, Map<String, Value> recorded, SecretMatcher matcher) {
+    static SourceSecrets merge(Document given, @Nullable Document current, SecretMatcher matcher) {
         Map<String, String> stored = current == null ? Map.of() : SecretComparison.listSecrets(current);
         Map<String, Value> values = new TreeMap<>();
         Set<String> kept = new HashSet<>();
@@ -48,11 +47,11 @@ record SourceSecrets(Bytes content, Map<String, Value> values, List<String> unco
             if (!matcher.isSupplied(value) || SecretSyntax.hasUnset(value)) continue;
             String now = stored.getOrDefault(name, "");
             String id = Secrets.identify(now);
-            Value last = recorded.get(name);
+            Value last = matcher.findRecorded(name, !now.isEmpty() && !value.equals(now));
             Value next = new Value(value, value.equals(now) ? "" : id);
             if (last != null && !now.isEmpty() && !SecretSyntax.hasUnset(now)) {
                 boolean changedHere = !id.equals(Secrets.identify(last.encrypted)) && !id.equals(last.replaces);
-                boolean comparable = matcher.canCompareRecorded(last.encrypted);
+                boolean comparable = matcher.canCompareRecorded(name, last.encrypted);
                 boolean same = comparable && matcher.isEqual(last.encrypted, value);
                 if (changedHere && !value.equals(now) && (same || !comparable)) {
                     kept.add(name);

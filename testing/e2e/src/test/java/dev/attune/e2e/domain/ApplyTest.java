@@ -240,6 +240,25 @@ final class ApplyTest extends SharedNodeFixture {
     }
 
     @Test
+    void secretOfAnAdoptedFile_staysToo_andANewValueSurvivesTheWaitForApproval() throws Exception {
+        InProcessCli pipeline = node.as("adopter", "publisher");
+        putPlaintext("adopted/a/app.properties", "db.password=one\n");
+        write("adopted/app.properties", "db.password=one\n");
+        ok(pipeline, "apply adopted/a adopted");
+        ok("secret encrypt adopted/a");
+        ok("set adopted/a/app.properties db.password two");
+        ok(pipeline, "apply adopted/a adopted --check");
+
+        ok("environment settings adopted --approvals 1");
+        write("adopted/app.properties", "db.password=three\n");
+        ok(pipeline, "apply adopted/a adopted");
+        assertThat(ok(pipeline, "apply adopted/a adopted")).contains("waits for approval");
+        ok("change approve adopted " + changes("adopted", "REVIEW").get(0));
+        ok(pipeline, "apply adopted/a adopted");
+        assertThat(ok("get adopted/a/app.properties --reveal")).contains("three");
+    }
+
+    @Test
     void emptyValueOfTheSource_keepsASecret() throws Exception {
         write("blank/app.yaml", "redis:\n  password:\n  port: 1\n");
         write("blank/db.properties", "db.password=\n");

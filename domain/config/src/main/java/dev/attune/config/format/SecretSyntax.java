@@ -1,5 +1,6 @@
 package dev.attune.config.format;
 
+import dev.attune.config.record.Excerpts;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.text.TextFile;
@@ -28,7 +29,15 @@ public final class SecretSyntax {
     // Two IVs, two tags and the data key, in Base64.
     private static final int EMPTY_CIPHERTEXT_LENGTH = 118;
 
+    private static final int NAMES_LENGTH_MAX = 500;
+
     private SecretSyntax() {}
+
+    /** Returns the status of secrets without a value. */
+    public static String describeWithheld(List<String> names) {
+        return "Withheld from programs until you set a value: "
+                + Excerpts.truncate(String.join(", ", names), NAMES_LENGTH_MAX);
+    }
 
     /** Returns whether a text has a secret without a value. The length of the ciphertext shows that, so it needs no key. */
     public static boolean hasUnset(String text) {

@@ -83,13 +83,12 @@ final class CanaryChoice {
                 + (more > 0 ? "; and " + more + " more" : ""));
     }
 
-    /** Returns whether a write that nobody objects to reaches at most one instance of each application. */
-    static boolean reachesTooFew(FleetTally votes, Map<String, ConnectedReaders> connected) {
+    /** Returns whether a write that nobody objects to reaches fewer than this many instances of each application. */
+    static boolean reachesFewerThan(int limit, FleetTally votes, Map<String, ConnectedReaders> connected) {
         Map<String, Integer> instances = countVoters(votes);
         connected.forEach((application, readers) ->
                 instances.merge(application, readers.listening().size(), Integer::sum));
-        return votes.findObjection().isEmpty()
-                && instances.values().stream().allMatch(count -> count < ConnectedReaders.COMPARED_MIN);
+        return votes.findObjection().isEmpty() && instances.values().stream().allMatch(count -> count < limit);
     }
 
     private static Map<String, Integer> countVoters(FleetTally votes) {

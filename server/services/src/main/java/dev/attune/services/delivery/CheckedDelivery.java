@@ -235,8 +235,14 @@ public final class CheckedDelivery implements InstanceDelivery {
         if (plan.editsRule()) {
             FileSnapshot file = plan.files().get(0);
             readers = canaries.applications().selectListeners(view, readers, file, proposal.readPointer(file.file()));
-            if (CanaryChoice.reachesTooFew(result.votes(), readers))
-                return Optional.of("the rule changes the values of fewer than two instances");
+            if (CanaryChoice.reachesFewerThan(ConnectedReaders.COMPARED_MIN, result.votes(), readers)) {
+                // Otherwise a rule could be widened to all instances, one by one, without a test.
+                boolean widens =
+                        !file.present().gray().isEmpty() && !CanaryChoice.reachesFewerThan(1, result.votes(), readers);
+                return widens
+                        ? findTrafficGap(view, plan, choice)
+                        : Optional.of("the rule changes the values of fewer than two instances");
+            }
         }
         Optional<String> obstacle = choice.findObstacle(
                 result.votes(),

@@ -45,11 +45,12 @@ record RepairAdmission(CanaryTurn.Parts queue, Supplier<TrafficSurvey> survey) {
     /** Returns whether a write would have to wait for a test, or could. A rollout policy keeps its own stages. */
     private static boolean mayRepair(InstanceDelivery.Order order) {
         ReleaseGate.AdmittedPlan plan = order.plan();
+        // The harm may come from the rule itself, so widening it is no repair.
+        if (plan.editsRule()) return false;
         return order.checks() == RequiredChecks.CANARY
                 || (order.checks() == RequiredChecks.INTENDED
                         && RequiredChecks.canWait(plan)
                         && plan.setsValues()
-                        && !plan.editsRule()
                         && plan.describePolicy().isEmpty());
     }
 

@@ -199,7 +199,7 @@ public final class FileService {
                 .map(keys -> keys.get(key))
                 .orElseThrow(() -> new AttuneException(ErrorCode.NOT_FOUND, file + " has no such key."));
         if (view.withholds() && SecretSyntax.hasUnset(value))
-            throw new AttuneException(ErrorCode.NOT_FOUND, Secrets.describeWithheld(List.of(key)));
+            throw new AttuneException(ErrorCode.NOT_FOUND, SecretSyntax.describeWithheld(List.of(key)));
         return value;
     }
 

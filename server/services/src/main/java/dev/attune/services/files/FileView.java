@@ -4,6 +4,7 @@ import dev.attune.config.edit.WithheldSecrets;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.Pointer;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -11,7 +12,6 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.PackedKeys;
 import dev.attune.model.config.Release;
 import dev.attune.services.memory.NodeLimits;
-import dev.attune.services.secrets.Secrets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +28,7 @@ public record FileView(Release release, Format format, Pointer pointer, long rev
     Bytes toDelivered(String file) {
         if (!withholds) return release.text();
         if (WithheldSecrets.isWholeFile(release.text()))
-            throw new AttuneException(ErrorCode.NOT_FOUND, Secrets.describeWithheld(List.of(file)));
+            throw new AttuneException(ErrorCode.NOT_FOUND, SecretSyntax.describeWithheld(List.of(file)));
         return WithheldSecrets.remove(Document.stored(file, format, release.text(), NodeLimits.parsing()), Map.of());
     }
 

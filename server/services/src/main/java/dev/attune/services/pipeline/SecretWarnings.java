@@ -53,7 +53,7 @@ record SecretWarnings(Secrets secrets) {
     private static void noteWithheld(ResolvedEdit edit, NextContent content) {
         if (edit.edit() instanceof FileEdit.PutEncrypted) return;
         List<String> names = Secrets.listUnset(content.file(), content.format(), content.bytes());
-        if (!names.isEmpty()) RequestWarnings.addNote(Secrets.describeWithheld(names));
+        if (!names.isEmpty()) RequestWarnings.addNote(SecretSyntax.describeWithheld(names));
     }
 
     /** Only the author's own plaintexts are searched for, so the result cannot confirm a guess. */

@@ -13,7 +13,6 @@ import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.format.TextPosition;
-import dev.attune.config.record.Excerpts;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -52,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Secrets {
     private static final int SHORT_TOKEN_LENGTH_MAX = 512;
-    private static final int NAMES_LENGTH_MAX = 500;
+
     /** The application for which the Spring Cloud Config API encrypts values that are meant for any application. */
     private static final String SHARED_APPLICATION = "application";
 
@@ -87,12 +86,6 @@ public final class Secrets {
                 .map(each -> mask(each.getValue()))
                 .distinct()
                 .toList();
-    }
-
-    /** Returns the status of secrets without a value. */
-    public static String describeWithheld(List<String> names) {
-        return "Withheld from programs until you set a value: "
-                + Excerpts.truncate(String.join(", ", names), NAMES_LENGTH_MAX);
     }
 
     /** Returns the value with a mask in place of each encrypted value. */

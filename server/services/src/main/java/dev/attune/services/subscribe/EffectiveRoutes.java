@@ -6,6 +6,7 @@ import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.instances.EffectiveResponse;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
@@ -22,7 +23,6 @@ import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
 import dev.attune.services.files.TunedKey;
 import dev.attune.services.secrets.SecretReadLog;
-import dev.attune.services.secrets.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -83,7 +83,7 @@ public final class EffectiveRoutes implements Routes {
                             render ? TemplatePreviews.render(found, instance) : null);
                     if (!render) checkProfiles(instance, found);
                     if (!found.withheld().isEmpty())
-                        RequestWarnings.addNote(Secrets.describeWithheld(found.withheld()));
+                        RequestWarnings.addNote(SecretSyntax.describeWithheld(found.withheld()));
                     return Reply.json(200, response)
                             .revision(found.revision())
                             .header(ApiHeader.ETAG.fieldName(), toEntityTag(response));

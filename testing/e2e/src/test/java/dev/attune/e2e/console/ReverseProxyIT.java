@@ -164,7 +164,7 @@ final class ReverseProxyIT {
 
     private static void checkForwardProxy(CliProcess cli, int port) throws Exception {
         try (RecordingReceiver proxy = new RecordingReceiver()) {
-            proxy.respond(200, "{}");
+            proxy.respond(200, "{\"tokens\": []}");
             cli.launcher("token", "list")
                     .environment("ATTUNE_PROXY", proxy.origin())
                     .runOrFail();

@@ -108,6 +108,21 @@ final class ProtectedEnvironmentIT {
     }
 
     @Test
+    void harmfulCanaryRule_thatIsWidenedByOneInstance_isStoppedThere() {
+        start("ramped", 3);
+        String file = awaitBusy("ramped");
+        attune.run("", "history", "prod/ramped", "--wait");
+        String set = "canary set " + file + " trial ";
+        attune.ok("status=500\nbanner=welcome\nfeature=true\n", (set + "-f - --label name=none").split(" "));
+
+        assertThat(attune.refused("", (set + "--label name=i1").split(" "))).contains(STAGE, "was rolled back");
+
+        assertThat(ok("canary list " + file)).contains("name=none");
+        assertThat(attune.ok("status=200\nbanner=hello\nfeature=true\n", (set + "-f - --label name=i2").split(" ")))
+                .contains(STAGE);
+    }
+
+    @Test
     void harmfulCanaryRuleOfOneInstance_isDroppedByTheBakeTime() {
         start("narrow", 8);
         String file = awaitBusy("narrow");

@@ -124,6 +124,8 @@ export function ContentDiff({ before, after, keys = [] }: { before: Content; aft
 /** The diff of a draft. It appears when the server has said which typed values are secrets. */
 export function DraftDiff({ file, after, ...diff }: ComponentProps<typeof ContentDiff> & { file: Coordinate }) {
   const masked = useReading(after, async (signal) => (await maskNewSecrets(file, after, signal)) ?? after, ONCE);
+  // Only the size of binary content is shown.
+  if (looksBinary(after)) return <ContentDiff {...diff} after={after} />;
   if (masked.problem && isRefusal(masked.problem)) return <Empty text={t.noDiffOfInvalid} />;
   return <Shown of={masked}>{(shown) => <ContentDiff {...diff} after={shown} />}</Shown>;
 }

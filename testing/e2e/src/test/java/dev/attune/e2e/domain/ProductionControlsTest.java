@@ -24,7 +24,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
         put("p1/shop/tls.key", "{secret}hunter5");
 
         assertThat(ok(node.as("promoter", "publisher"), "promote p1/shop d1"))
-                .contains("you must set: password, url", "you must set: TOKEN");
+                .contains("until you set them: password, url", "until you set them: TOKEN");
         for (String file : List.of("a.yaml", ".env", "tls.key"))
             assertThat(ok("get d1/shop/" + file + " --reveal")).doesNotContain("hunter");
         assertThat(ok("promote p1/shop d1")).contains("nothing to promote");
@@ -53,7 +53,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
         put("d3/shop/a.properties", "password={secret}own\n");
         ok("environment export p3 p3.zip");
 
-        assertThat(node.cli().run("", "apply", "d3", "p3.zip").text()).contains("you must set: token");
+        assertThat(node.cli().run("", "apply", "d3", "p3.zip").text()).contains("until you set them: token");
         assertThat(ok("get d3/shop/a.properties --reveal")).isEqualTo("password=own\ntoken=\n");
         ok("apply d3 p3.zip --check");
 
@@ -107,7 +107,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
     @Test
     void namedSecret_worksInADotenvFile() throws Exception {
         write("dotenv/.env", "API_TOKEN={secret}\nMODE=fast\nLAST={secret}\n");
-        assertThat(ok("apply p7/shop dotenv")).contains("the secret API_TOKEN is empty");
+        assertThat(ok("apply p7/shop dotenv")).contains("the secret API_TOKEN is withheld");
         put("p7/shop/.env", "API_TOKEN={secret}one\nMODE=fast\nLAST={secret}two\n");
 
         ok("apply p7/shop dotenv --check");

@@ -12,11 +12,8 @@ final class ProtectionHelp {
 
     /** The commands that differ from the others with {@code --intended}, or write without having that option. */
     private static final Map<String, String> EFFECTS = Map.of(
-            "attune release", "Attune undoes a release if it sees harm, but tests it first only if it has stages",
-            "attune rollback", UNTESTED,
+            "attune rollback", UNTESTED + ", unless it restores a release that was never current",
             "attune change rollback", UNTESTED,
-            "attune canary set", UNTESTED,
-            "attune canary drop", UNTESTED,
             "attune tune pin", UNTESTED,
             "attune change schedule", TESTED);
 

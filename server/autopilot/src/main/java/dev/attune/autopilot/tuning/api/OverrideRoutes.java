@@ -9,6 +9,7 @@ import dev.attune.api.tuning.OverrideInfo;
 import dev.attune.api.tuning.PinList;
 import dev.attune.api.tuning.PinResponse;
 import dev.attune.autopilot.tuning.service.OverrideService;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -68,6 +69,7 @@ public final class OverrideRoutes implements Routes {
                 .query("cluster", "cluster of the file; default when absent")
                 .query("message", "why, in your words")
                 .returns(200, PinResponse.class)
+                .headers(ApiHeader.WRITE)
                 .summary("Keeps a key from automation, and sets it first when a value is given."));
         table.add(Route.delete(PIN, Permission.PUBLISH, "unpinKey", this::unpin)
                 .needs(Verb.RELEASE)

@@ -9,7 +9,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.text.TextFile;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +66,7 @@ public final class Credentials {
                             .filter(line -> !line.isEmpty() && line.charAt(0) != '#')
                             .count()
                     <= part.keys().size()) continue;
-            Map<String, MatchResult> last = new HashMap<>();
+            Map<String, MatchResult> last = new LinkedHashMap<>();
             NamedValue.LINE.matcher(text).results().forEach(line -> {
                 MatchResult earlier = last.put(line.group(2), line);
                 if (earlier != null && CredentialRule.matches(earlier.group(2), earlier.group(3)))

@@ -6,7 +6,6 @@ import dev.attune.config.format.Part;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.Bytes;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +103,7 @@ public final class SecretComparison {
     public Bytes keepSecrets(Set<String> names) {
         Map<String, String> kept = listSecrets(secret);
         if (other.keys() == null) {
-            Map<String, String> replacements = new HashMap<>();
+            Map<String, String> replacements = new LinkedHashMap<>();
             listSecrets(other).forEach((name, value) -> {
                 if (names.contains(name)) replacements.put(value, kept.getOrDefault(name, value));
             });

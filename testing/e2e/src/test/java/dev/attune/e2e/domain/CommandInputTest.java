@@ -108,14 +108,14 @@ final class CommandInputTest extends SharedNodeFixture {
     @Test
     void importOfAFolder_releasesNothingUntilEveryFileIsValid() throws Exception {
         put("whole/app/a.properties", "v=old");
-        put("whole/app/x.env", "A={secret}x");
+
         write("whole/a.properties", "v=new");
         write("whole/b.properties", "w=1");
         write("whole/c.properties", "attune.import=b.properties");
-        write("whole/x.env", "A=y");
-        assertThat(exits(1, "file import whole/app whole")).contains("x.env", "Nothing was released");
+        write("whole/x.properties", "a=${app/absent.yaml#a}");
+        assertThat(exits(2, "file import whole/app whole")).contains("x.properties", "Nothing was released");
 
-        write("whole/x.env", "A={secret}y");
+        write("whole/x.properties", "a=1");
         write("whole/z.json", "{");
         assertThat(exits(2, "file import whole/app whole")).contains("z.json", "Nothing was released");
         assertThat(ok("get whole/app/a.properties")).contains("v=old");

@@ -25,8 +25,9 @@ final class ProductionControlsTest extends SharedNodeFixture {
 
         assertThat(ok(node.as("promoter", "publisher"), "promote p1/shop d1"))
                 .contains("until you set them: password, url", "until you set them: TOKEN");
-        for (String file : List.of("a.yaml", ".env", "tls.key"))
+        for (String file : List.of("a.yaml", ".env"))
             assertThat(ok("get d1/shop/" + file + " --reveal")).doesNotContain("hunter");
+        assertThat(exits(3, "get d1/shop/tls.key --reveal")).contains("Withheld");
         assertThat(ok("promote p1/shop d1")).contains("nothing to promote");
         assertThat(ok("promote p1/shop/tls.key d1")).contains("--copy-secrets", "nothing to promote");
         assertThat(ok("audit list --target p1/shop")).doesNotContain("secret.read");
@@ -54,7 +55,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
         ok("environment export p3 p3.zip");
 
         assertThat(node.cli().run("", "apply", "d3", "p3.zip").text()).contains("until you set them: token");
-        assertThat(ok("get d3/shop/a.properties --reveal")).isEqualTo("password=own\ntoken=\n");
+        assertThat(ok("get d3/shop/a.properties --reveal")).isEqualTo("password=own\n");
         ok("apply d3 p3.zip --check");
 
         ok("apply d3 p3.zip --copy-secrets");

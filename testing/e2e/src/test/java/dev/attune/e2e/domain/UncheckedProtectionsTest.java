@@ -77,8 +77,8 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
                 row("matches-nothing", () -> git.commit("ann", FILE, "pool: {size: 500}\n")),
                 row("unprotected", () -> git.commit("ann", FILE.replace("app.", "app-eu."), "size: 500\n")),
                 row("secret-in-plaintext", () -> {
-                    ok("set " + name + "/orders/app.yaml password hidden --secret");
-                    git.commit("ann", FILE, "size: 1\npassword: other\n");
+                    ok("set " + name + "/orders/app.yaml motto hidden --secret");
+                    git.commit("ann", FILE, "size: 1\nmotto: other\n");
                 }),
                 row("overridden", () -> {
                     put(name + "/orders/east/app.yaml", "size: 7\n");

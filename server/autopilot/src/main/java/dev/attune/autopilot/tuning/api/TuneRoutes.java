@@ -19,6 +19,7 @@ import dev.attune.autopilot.tuning.state.LoadedPolicy;
 import dev.attune.autopilot.tuning.state.PolicyContext;
 import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.config.format.Documents;
+import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -159,6 +160,7 @@ public final class TuneRoutes implements Routes {
                 .needs(verb)
                 .query("message", "why, in your words")
                 .returns(200, DecisionActionResponse.class)
+                .headers(ApiHeader.WRITE)
                 .summary(summary));
     }
 

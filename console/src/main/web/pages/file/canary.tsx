@@ -35,8 +35,7 @@ export function CanaryRules({ file, stable, rules }: { file: Coordinate; stable:
       action: t.deleteRule,
       asksReason: true,
       effect: t.deleteRuleEffect(stable),
-      run: (message) =>
-        write("DELETE", rulePath(file, name), { query: { cluster: file.cluster, message } }, t.saved),
+      run: (message) => write("DELETE", rulePath(file, name), { query: { cluster: file.cluster, message } }, t.saved),
     });
   return (
     <Card

@@ -68,6 +68,13 @@ final class SecretSelector {
         List<NamedValue> after = NamedValue.list(next);
         List<NamedValue> changed = listChanged(before, after);
         Set<NamedValue> selected = new LinkedHashSet<>(findCopiesOfNewSecrets(before, after));
+        // A placeholder may stand beside a secret in a list, unless it replaces one.
+        Set<String> secretKeys = before.stream()
+                .filter(NamedValue::isSecret)
+                .map(NamedValue::key)
+                .collect(Collectors.toSet());
+        changed.removeIf(
+                each -> each.isInList() && !SecretSyntax.isLiteral(each.value()) && !secretKeys.contains(each.key()));
         if (changed.isEmpty()) return selected;
         Predicate<String> secretElsewhere = selectIndexed(index, before);
         Predicate<NamedValue> renamed = selectRenamed(before, after);

@@ -29,7 +29,10 @@ function followAcrossReloads(): () => void {
   const stop = new AbortController();
   const listProgress = () => submissions.value.flatMap(({ state }) => state.progress ?? []);
   const remember = () => {
-    const addresses = listProgress().flatMap((each) => (each === "turn" ? [] : `${each.environment}/${each.number}`));
+    // Leaving the page can abort a write's request first, which ends its progress.
+    const addresses = submissions.value.flatMap(({ state: { rollout } }) =>
+      rollout && !rollout.ended ? `${rollout.environment}/${rollout.number}` : [],
+    );
     sessionStorage.setItem(FOLLOWED, addresses.join(" "));
   };
   addEventListener("pagehide", remember, stop);

@@ -141,6 +141,18 @@ public final class FleetRules {
         return left;
     }
 
+    /** Returns the applications that a staged rollout has gone on without, apart from those of {@link #listLeftApplications}. */
+    static SortedSet<String> listAbsentApplications(Rollout rollout) {
+        SortedSet<String> absent = new TreeSet<>();
+        if (!(rollout.record().plan().strategy() instanceof Strategy.Progressive)) return absent;
+        rollout.targets().keySet().forEach(each -> absent.add(each.application()));
+        rollout.targets().forEach((instance, target) -> {
+            if (target.progress().state() != InstanceState.LOST) absent.remove(instance.application());
+        });
+        absent.removeAll(listLeftApplications(rollout));
+        return absent;
+    }
+
     /** One instance that has vanished outweighs any number that have stopped. */
     private static boolean hasLeft(Rollout rollout, String application) {
         List<TargetCause> causes = rollout.targets().entrySet().stream()

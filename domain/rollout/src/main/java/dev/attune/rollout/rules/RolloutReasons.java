@@ -83,9 +83,16 @@ public final class RolloutReasons {
                 : "unconfirmed by " + String.join(", ", applications) + ", whose instances shut down";
     }
 
+    private static Optional<String> describeAbsent(Collection<String> applications) {
+        return applications.isEmpty()
+                ? Optional.empty()
+                : Optional.of("unconfirmed by " + String.join(", ", applications) + ", whose instances dropped out");
+    }
+
     /** Returns what a committed rollout has left out or could not check; empty if there is nothing. */
     public static String describeGaps(Rollout rollout) {
         return Stream.of(
+                        describeAbsent(FleetRules.listAbsentApplications(rollout)),
                         describeFirst(rollout, LEFT_OUT, progress -> Optional.of(progress.reason())
                                 .filter(reason ->
                                         progress.dropped() && progress.cause().isMissedRestart())),

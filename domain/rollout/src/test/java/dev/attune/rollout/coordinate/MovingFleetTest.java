@@ -13,6 +13,7 @@ import dev.attune.rollout.plan.Quorum;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
+import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.rollout.record.VerdictRecord;
@@ -212,6 +213,19 @@ final class MovingFleetTest {
         scene.absent(1 - canary, 5_000).answer(canary, APPLIED).elapsed(STAGE_MILLIS);
 
         assertThat(scene.record().phase()).isEqualTo(Phase.COMMITTED);
+        assertThat(scene.record().reason()).doesNotContain("unconfirmed");
+    }
+
+    @Test
+    void staged_namesAnApplicationWhoseInstancesAllDroppedOut() {
+        var billing = new InstanceRef("billing", "i9");
+        Scene scene = staged(false, 1).with(billing);
+        scene.carryOut(Coordinator.addTargets(scene.rollout(), scene.around()).orElseThrow());
+
+        scene.answer(0, APPLIED).depart(billing).elapsed(STAGE_MILLIS);
+
+        assertThat(scene.record().phase()).isEqualTo(Phase.COMMITTED);
+        assertThat(scene.record().reason()).isEqualTo("unconfirmed by billing, whose instances dropped out");
     }
 
     @Test

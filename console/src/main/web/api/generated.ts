@@ -1375,7 +1375,7 @@ export interface components {
             emergency?: boolean;
             /** @description True if its author has said that the effect is intended; otherwise absent. */
             intended?: boolean;
-            /** @description The checks that it had to get: canary, stages or rule (the vote and a test); unprotected, listed-keys, intended, undo, emergency, flag-off, incident or cannot-wait (only the vote); or immediate (none). Absent for a restart, and for writes of earlier versions. */
+            /** @description The checks that it had to get: canary or stages (the vote and a test); unprotected, listed-keys, intended, undo, emergency, flag-off, incident or cannot-wait (only the vote); or immediate or forced (none). Absent for a restart, and for writes of earlier versions. */
             checks?: string;
             /**
              * Format: int32

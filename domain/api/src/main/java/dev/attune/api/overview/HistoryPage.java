@@ -50,7 +50,7 @@ public record HistoryPage(
             @JsonPropertyDescription("True if its author has said that the effect is intended; otherwise absent.")
                     @Nullable Boolean intended,
             @JsonPropertyDescription(
-                            "The checks that it had to get: canary, stages or rule (the vote and a test); unprotected, listed-keys, intended, undo, emergency, flag-off, incident or cannot-wait (only the vote); or immediate (none). Absent for a restart, and for writes of earlier versions.")
+                            "The checks that it had to get: canary or stages (the vote and a test); unprotected, listed-keys, intended, undo, emergency, flag-off, incident or cannot-wait (only the vote); or immediate or forced (none). Absent for a restart, and for writes of earlier versions.")
                     @Nullable String checks,
             @JsonPropertyDescription("The number of tuning steps, if there are several.") @Nullable Integer steps,
             @JsonPropertyDescription("The time of the first of these steps.") @Nullable String since) {}

@@ -154,7 +154,7 @@ public final class ChangeJson {
                 requireNonNullElse(body.base(), 0L),
                 null,
                 body.canary() == null ? null : readCanary(body.canary()),
-                Boolean.TRUE.equals(body.rollback()),
+                Boolean.TRUE.equals(body.rollback()) && body.canary() == null,
                 body.restores() == null ? null : Reversal.backTo(body.restores()),
                 orEmpty(body.declares()));
         return new ChangeService.Text(

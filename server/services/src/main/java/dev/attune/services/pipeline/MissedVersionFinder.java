@@ -8,6 +8,7 @@ import dev.attune.config.release.Lookup;
 import dev.attune.config.release.Pointer;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.Bytes;
+import dev.attune.model.config.Audience;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.rollout.plan.FileMove;
@@ -16,8 +17,10 @@ import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.policies.InstanceReader;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -25,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the overlays and canary rules that keep other values than a write sets, in one view. Not thread-safe; blocks. */
 final class MissedVersionFinder {
+    private static final Audience ALL = new Audience(Set.of(), List.of(), Map.of(), Audience.EVERYONE);
+
     private final InstanceReader instances;
     private final Overlays overlays = new Overlays();
     private final Map<String, List<InstanceRecord>> fleets = new HashMap<>();
@@ -70,6 +75,27 @@ final class MissedVersionFinder {
             missed.add(describeOverlay(each, keys, Overlays.copyEdits(edits, overlay)));
         }
         return missed;
+    }
+
+    /** Returns a canary rule that keeps a written key from all instances of a file, alone or with the other rules. */
+    Optional<String> findHidingRule(FileSnapshot snapshot, NextContent content) {
+        List<MissedVersion> rules =
+                findRules(snapshot, new WrittenKeys(Overlays.parseCurrent(snapshot), content.parse()), true);
+        if (rules.isEmpty()) return Optional.empty();
+        Map<String, Set<String>> hiddenFrom = new HashMap<>();
+        List<String> all = listInstances(snapshot, any -> true);
+        for (MissedVersion rule : rules) {
+            // The instances of the applications that import a public file are not listed.
+            if (snapshot.findCanaryRule(rule.rule()).orElseThrow().audience().equals(ALL))
+                return Optional.of(rule.rule());
+            if (snapshot.settings().shared() || rule.instances().isEmpty()) continue;
+            for (String key : rule.keys().isEmpty() ? List.of("") : rule.keys()) {
+                Set<String> served = hiddenFrom.computeIfAbsent(key, any -> new HashSet<>());
+                served.addAll(rule.instances());
+                if (served.containsAll(all)) return Optional.of(rule.rule());
+            }
+        }
+        return Optional.empty();
     }
 
     private static WrittenKeys compare(FileSnapshot snapshot, FileMove move) {

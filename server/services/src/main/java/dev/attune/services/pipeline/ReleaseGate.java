@@ -306,14 +306,15 @@ public final class ReleaseGate {
 
         private boolean goesBack(Plan.PlannedEdit planned) {
             if (planned.direction() != Direction.FORWARD) return true;
-            Reversal reversal = planned.resolved().edit().reversal();
-            if (reversal == null) return metadata().kind() == ReleaseKind.ROLLBACK;
+            ResolvedEdit edit = planned.resolved();
+            Reversal reversal = edit.edit().reversal();
+            if (reversal == null)
+                return metadata().kind() == ReleaseKind.ROLLBACK && !(edit.edit() instanceof FileEdit.PutEncrypted);
             // A rollback can also name a release that was never current, such as one that failed its test.
-            FileSnapshot file = planned.snapshot();
-            return reversal.restored() == 0
-                    || file.findRelease(reversal.restored())
-                            .map(each -> history.wasCurrent(file, each))
-                            .orElse(true);
+            return edit.snapshot()
+                    .findRelease(reversal.restored())
+                    .filter(each -> history.wasCurrent(edit.snapshot(), each) && edit.onlyRestores(each))
+                    .isPresent();
         }
 
         /** Returns whether a checked write is the ordinary release of a change, as by apply and promote. */

@@ -1,5 +1,6 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.config.format.Document;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.StoredRelease;
@@ -63,5 +64,15 @@ record ResolvedEdit(
                 .filter(lock -> planned.findLock(lock.rollout()).isEmpty() && lock.release() != planned.stable())
                 .map(RolloutLock::release)
                 .findFirst());
+    }
+
+    /** Returns whether each key that the edit changes gets its value of an earlier release. A change request can only claim that. */
+    boolean onlyRestores(StoredRelease earlier) {
+        if (!(edit instanceof FileEdit.PutEncrypted) || content == null) return true;
+        Document next = content.parse();
+        KeySet changed = snapshot.current() == 0
+                ? KeySet.WHOLE_FILE
+                : KeySet.between(snapshot.parse(snapshot.readRelease(snapshot.current())), next);
+        return !changed.overlaps(KeySet.between(snapshot.parse(earlier), next));
     }
 }

@@ -4,6 +4,8 @@ import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.layers.KeySet;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.services.files.DeclaredValues;
@@ -95,6 +97,25 @@ final class WriteEffects {
             }
         }
         return warnings;
+    }
+
+    /** Fails if canary rules keep a value from every instance. Nothing could test it, and an undo would bring it back as if it had run. */
+    void requireVisible(StoreView view, Plan plan) {
+        for (Plan.PlannedEdit each : plan.files()) {
+            FileSnapshot file = each.snapshot();
+            NextContent content = each.resolved().content();
+            if (content == null
+                    || file.current() == 0
+                    || file.present().gray().isEmpty()
+                    || each.resolved().edit() instanceof FileEdit.OfCanary) continue;
+            view.beforeWaiting();
+            createFinder().findHidingRule(file, content).ifPresent(rule -> {
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION,
+                        "Nothing was published: canary rule " + rule + " hides the change of " + file.file()
+                                + ", so no instance would get or test it. Release or drop the rule first. To store the change untested, use --intended.");
+            });
+        }
     }
 
     MissedVersionFinder createFinder() {

@@ -230,6 +230,7 @@ public final class WritePipeline {
                         : replaced.addAll(delivery.findWritesInFlight(view, plan));
             }
             if (endsMore) continue;
+            if (order.checks().hasTest()) admitter.effects.requireVisible(view, plan.unwrap());
             PreparedWrite write = delivery.prepare(view, order);
             return repair.map(each -> each.mark(write, audit)).orElse(write).with(order.checks());
         }
@@ -281,6 +282,8 @@ public final class WritePipeline {
             InstanceDelivery.Order order,
             boolean queued,
             Function<Optional<Strategy.Progressive>, T> start) {
+        if (order.checks().hasTest())
+            admitter.effects.requireVisible(view, order.plan().unwrap());
         return delivery.startInTurn(view, order, queued, start);
     }
 

@@ -36,7 +36,7 @@ final class AutomaticUndo {
     /** Returns why a write must not be undone automatically, although the traffic calls for that. */
     static Optional<String> findObjection(StoreView view, TracedWrite write, boolean deployed) {
         if (deployed) return Optional.of("a deployment may be the cause");
-        if (write.isUndo(view)) return Optional.of("the write is itself an undo");
+        if (write.isUndo(view) && !write.neededTest()) return Optional.of("the write is itself an undo");
         if (write.isEmergency()) return Optional.of("the write is an emergency release");
         if (write.readResult(view).outcome() != WriteResult.Outcome.RELEASED)
             return Optional.of("the write is still in progress");

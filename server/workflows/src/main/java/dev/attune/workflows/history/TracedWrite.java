@@ -115,6 +115,12 @@ public final class TracedWrite {
         return write.isRollback(view);
     }
 
+    /** Returns whether it had to be tested, as a rollback must that brings values which were never current. */
+    public boolean neededTest() {
+        return Stream.of(RequiredChecks.values())
+                .anyMatch(each -> each.hasTest() && each.word().equals(write.checks()));
+    }
+
     public WriteResult readResult(StoreView view) {
         return new WriteResultReader(rollouts, view, environment).read(write);
     }

@@ -101,6 +101,16 @@ record Door(String checks, String before, String steps) {
                 "canary",
                 SET + "; @stop; " + DRAFT.replace("'base': 1", "'base': 1, 'rollback': true, 'restores': 2"),
                 "POST /changes/$CHANGE/release"));
+        for (String claim : List.of(
+                "",
+                ", 'restores': 0",
+                ", 'restores': 1",
+                ", 'restores': 99",
+                ", 'canary': {'name': 'all', 'rule': {'percent': 100}}"))
+            doors.add(new Door(
+                    "canary",
+                    DRAFT.replace("'base': 1", "'base': 1, 'rollback': true" + claim),
+                    "POST /changes/$CHANGE/release"));
         doors.add(new Door("canary", SET + "; @stop", "repeat prod --rollout 1"));
         doors.add(new Door("canary", DRAFT, "change schedule prod $CHANGE --at $LATER; @later"));
         doors.add(new Door(
@@ -184,6 +194,11 @@ record Door(String checks, String before, String steps) {
         doors.add(new Door("cannot-wait", "", "@pin"));
         doors.add(new Door("undo", repaired, "rollback " + FILE + " 2 -y"));
         doors.add(new Door("undo", repaired, "rollback prod --write $WRITE -y"));
+        for (String request : List.of(
+                "rollback prod --write $WRITE -y --submit",
+                DRAFT.replace("'base': 1", "'base': 3, 'rollback': true, 'restores': 2")
+                        .replace("500", "500\\ntext: a")))
+            doors.add(new Door("undo", repaired + "; " + request, "change release prod $CHANGE"));
         doors.add(new Door(
                 "undo", SET + " --intended; @later; set " + FILE + " pool 200 --intended", "POST /rollback?to=$LATER"));
         doors.add(new Door(

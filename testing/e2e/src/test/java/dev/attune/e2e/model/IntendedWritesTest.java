@@ -236,7 +236,7 @@ class IntendedWritesTest {
 
         assertThat(refused("apply prod source --intended")).contains("stopped value of status");
         assertThat(refused("apply prod source --strategy checked")).contains("stopped value of status");
-        assertThat(refused("repeat prod --rollout 1 --intended")).contains("a person's rollback");
+        assertThat(refused("repeat prod --rollout 1 --intended")).contains("a person has aborted or rolled back");
     }
 
     @Test
@@ -248,7 +248,7 @@ class IntendedWritesTest {
         ok("rollback prod --write " + readLastWrite().revision() + " -y");
 
         assertThat(refused("apply prod source --intended")).contains("undo the rollback of status");
-        assertThat(refused("repeat prod --rollout 1 --intended")).contains("a person's rollback");
+        assertThat(refused("repeat prod --rollout 1 --intended")).contains("a person has aborted or rolled back");
     }
 
     @Test

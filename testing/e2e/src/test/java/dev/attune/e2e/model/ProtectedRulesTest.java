@@ -187,6 +187,35 @@ class ProtectedRulesTest {
         assertThat(readServed("a")).containsOnly("2");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "set " + FILE + " a 500",
+                "set " + FILE + " a=500 b=2",
+                "release prod --put shop/app.yaml=500.yaml --strategy staged"
+            })
+    void valueThatRulesHideFromAllInstances_isRefused(String command) {
+        write(SET + "-f 2.yaml --label name=" + Instance.SHOP_1);
+        write("canary set " + FILE + " rest -f 3.yaml --percent 100");
+
+        assertThat(run(command).text()).contains("canary rule rest hides the change", "--intended");
+
+        assertThat(ok("get " + FILE)).contains("a: 1");
+    }
+
+    @Test
+    void valueThatAnInstanceGetsOrHas_isNotRefused() {
+        write(SET + "-f 2.yaml --label name=" + Instance.SHOP_1);
+        ok("set " + FILE + " a 3");
+        judge(Judgement.PASSED);
+        write(SET + "--percent 100");
+
+        ok("set " + FILE + " a 2");
+        judge(Judgement.PASSED);
+
+        assertThat(ok("get " + FILE)).contains("a: 2");
+    }
+
     @Test
     void onlyTheUndoOfTheLastWrite_passesApprovals() {
         write(SET + "-f 2.yaml");

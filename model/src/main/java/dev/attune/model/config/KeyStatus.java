@@ -98,18 +98,6 @@ public record KeyStatus(String key, Effect effect, String detail) {
         this(key, effect, "");
     }
 
-    /** Returns whether the application is known to read the key. The starter names the field or bean that has an uncertain value. */
-    public boolean isKnownToBeRead() {
-        return effect == Effect.LIVE
-                || effect == Effect.RESTART_REQUIRED
-                || (effect == Effect.UNKNOWN && detail.contains(HAS_VALUE));
-    }
-
-    /** Returns whether the value contradicts a condition that ahead-of-time processing has decided. */
-    public boolean hasFixedCondition() {
-        return detail.startsWith(CONDITION_FIXED);
-    }
-
     private static String truncate(String text, int lengthMax) {
         if (text.length() <= lengthMax) return text;
         return text.substring(0, Character.isHighSurrogate(text.charAt(lengthMax - 1)) ? lengthMax - 1 : lengthMax);

@@ -80,10 +80,11 @@ public record Answer(
 
     /** Creates a response from its {@link #reason}. */
     public Answer(Kind kind, long rollout, long step, String reason, @Nullable ChangeForecast forecast) {
-        this(kind, rollout, step, AnswerSentence.parse(kind, reason), forecast);
+        this(kind, rollout, step, ClientSentences.Reason.parse(kind, reason), forecast);
     }
 
-    private Answer(Kind kind, long rollout, long step, AnswerSentence parts, @Nullable ChangeForecast forecast) {
+    private Answer(
+            Kind kind, long rollout, long step, ClientSentences.Reason parts, @Nullable ChangeForecast forecast) {
         this(kind, rollout, step, parts.detail(), parts.abstains(), parts.baseline(), parts.unchecked(), forecast);
     }
 
@@ -102,7 +103,7 @@ public record Answer(
 
     /** Returns the fields as one sentence, as rollouts store them and as HTTP participants send them. */
     public String reason() {
-        return truncate(new AnswerSentence(detail, abstains, baseline, unchecked).format());
+        return truncate(new ClientSentences.Reason(detail, abstains, baseline, unchecked).format());
     }
 
     /** Returns this response to a dry run with a forecast. */
@@ -137,11 +138,6 @@ public record Answer(
         return abstains ? Optional.of(detail) : Optional.empty();
     }
 
-    /** Returns the cause of an abstention, given the stored reason of a response that is not a refusal. */
-    public static Optional<String> findAbstention(String reason) {
-        return AnswerSentence.findAbstention(reason);
-    }
-
     /**
      * Returns the response of an instance that needs a restart. The rollout stores its health, and passes it to the next process as
      * {@link Directive#baseline}, because that process may have a new file system.
@@ -150,24 +146,9 @@ public record Answer(
         return new Answer(Kind.RESTART_NEEDED, directive.rollout(), directive.step(), "", false, health, "", null);
     }
 
-    /** Returns the health that was given to {@link #needRestart}, given a stored reason; empty for any other reason. */
-    public static Optional<String> findBaseline(String reason) {
-        return AnswerSentence.findBaseline(reason);
-    }
-
     /** Returns this response with a note on what could not be checked after a restart. An empty note changes nothing. */
     public Answer withUnchecked(String note) {
         return note.isEmpty() ? this : new Answer(kind, rollout, step, detail, abstains, baseline, note, forecast);
-    }
-
-    /** Returns the note that was given to {@link #withUnchecked}, given a stored reason. */
-    public static Optional<String> findUnchecked(String reason) {
-        return AnswerSentence.findUnchecked(reason);
-    }
-
-    /** Returns a reason without the note of {@link #withUnchecked}. */
-    public static String withoutUnchecked(String reason) {
-        return AnswerSentence.withoutUnchecked(reason);
     }
 
     /**
@@ -181,7 +162,7 @@ public record Answer(
             if (each.effect() == KeyStatus.Effect.RESTART_REQUIRED) parts.add(each.key() + " needs a restart");
             // The value may be meant for the instances of other profiles, so it does not pause their rollout.
             if (each.effect() == KeyStatus.Effect.OVERRIDDEN
-                    && !each.detail().startsWith(KeyStatus.BY_PROFILE_DOCUMENT))
+                    && ClientSentences.readTopic(each.detail()) != ClientSentences.Topic.BY_PROFILE_DOCUMENT)
                 parts.add(each.key() + " is overridden");
         }
         if (parts.size() <= NAMED_KEYS_MAX) return String.join(", ", parts);

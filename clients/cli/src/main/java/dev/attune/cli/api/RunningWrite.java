@@ -54,7 +54,8 @@ final class RunningWrite {
                             RolloutInstanceList.class)
                     .body()
                     .instances())
-                if (each.left() == null && !gaps.contains(each.application() + "/" + each.id() + " "))
+                // The gaps cover the instances that were left out for a cause.
+                if (each.left() == null && (gaps.isEmpty() || each.cause() == null))
                     messages.accept("warning: no response from " + each.application() + "/" + each.id()
                             + ", which will get the release later");
         int delivered = Objects.requireNonNullElse(rollout.unconfirmed(), 0);

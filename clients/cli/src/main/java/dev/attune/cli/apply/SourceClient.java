@@ -121,7 +121,8 @@ public final class SourceClient {
                         "not checked: no file's content changes",
                         vote.forecast(),
                         vote.codedWarnings(),
-                        vote.checks())
+                        vote.checks(),
+                        null)
                 : vote;
     }
 

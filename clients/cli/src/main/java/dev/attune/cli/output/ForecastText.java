@@ -4,8 +4,8 @@ import dev.attune.api.ApiValues;
 import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
-import dev.attune.model.config.ChangeForecast;
-import dev.attune.model.config.KeyStatus;
+import dev.attune.model.rollout.ClientSentences;
+import dev.attune.model.rollout.ClientSentences.Topic;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 
 /** Formats the vote of a dry run for people. */
 public final class ForecastText {
-    private static final Map<String, WarningCode> CODES_BY_PREFIX = Map.of(
-            KeyStatus.NOT_CHECKED, WarningCode.KEY_NOT_CHECKED,
-            KeyStatus.VARIABLE_UNSET, WarningCode.VARIABLE_UNSET,
-            KeyStatus.CONDITION_FIXED, WarningCode.CONDITION_FIXED,
-            ChangeForecast.REMOVED_BUT_READ, WarningCode.KEY_REMOVED);
+    private static final Map<Topic, WarningCode> CODES = Map.of(
+            Topic.NOT_CHECKED, WarningCode.KEY_NOT_CHECKED,
+            Topic.VARIABLE_UNSET, WarningCode.VARIABLE_UNSET,
+            Topic.CONDITION_FIXED, WarningCode.CONDITION_FIXED,
+            Topic.REMOVED_BUT_READ, WarningCode.KEY_REMOVED);
 
     private ForecastText() {}
 
@@ -52,29 +52,22 @@ public final class ForecastText {
 
     /** Returns the warning that an instance has put into the detail of a status. */
     public static Optional<WarningCode> findCodeInDetail(String detail) {
-        return CODES_BY_PREFIX.entrySet().stream()
-                .filter(each -> detail.startsWith(each.getKey()))
-                .map(Map.Entry::getValue)
-                .findFirst();
+        return Optional.ofNullable(CODES.get(ClientSentences.readTopic(detail)));
     }
 
     /** Returns whether {@link #findKeyWarnings} can have warnings with this code. */
     public static boolean isAboutOneKey(WarningCode code) {
-        return CODES_BY_PREFIX.containsValue(code)
-                || code == WarningCode.KEY_NOT_READ
-                || code == WarningCode.KEY_DEPRECATED;
+        return CODES.containsValue(code) || code == WarningCode.KEY_NOT_READ || code == WarningCode.KEY_DEPRECATED;
     }
 
     private static Optional<WarningCode> findCode(VoteResponse.Key key) {
-        if (!key.warning() || key.detail().startsWith(KeyStatus.CONDITION_FIXED)) return findCodeInDetail(key.detail());
+        Topic topic = ClientSentences.readTopic(key.detail());
+        if (!key.warning() || topic == Topic.CONDITION_FIXED) return findCodeInDetail(key.detail());
         return Optional.of(
                 switch (key.effect()) {
                     case VoteResponse.UNCHECKED -> WarningCode.KEY_NOT_CHECKED;
                     case "not_read" -> WarningCode.KEY_NOT_READ;
-                    default ->
-                        key.detail().startsWith(ChangeForecast.REMOVED_BUT_READ)
-                                ? WarningCode.KEY_REMOVED
-                                : WarningCode.KEY_DEPRECATED;
+                    default -> topic == Topic.REMOVED_BUT_READ ? WarningCode.KEY_REMOVED : WarningCode.KEY_DEPRECATED;
                 });
     }
 

@@ -3,6 +3,8 @@ package dev.attune.cli.output;
 import dev.attune.api.instances.InstanceStatus;
 import dev.attune.api.instances.OutcomeResponse;
 import dev.attune.model.config.KeyStatus;
+import dev.attune.model.rollout.ClientSentences;
+import dev.attune.model.rollout.ClientSentences.Topic;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,11 +28,13 @@ public final class KeyEffectText {
 
     /** Returns the words for a reported status. */
     public static String label(String effect, String detail) {
-        return detail.startsWith(KeyStatus.DELIVERED) ? "delivered" : describe(effect);
+        return ClientSentences.readTopic(detail) == Topic.DELIVERED ? "delivered" : describe(effect);
     }
 
     private static String withoutLabel(String detail) {
-        return detail.startsWith(KeyStatus.DELIVERED) ? detail.substring(KeyStatus.DELIVERED.length()) : detail;
+        return ClientSentences.readTopic(detail) == Topic.DELIVERED
+                ? detail.substring(KeyStatus.DELIVERED.length())
+                : detail;
     }
 
     /** Returns the key of a status, followed by its detail in parentheses. */

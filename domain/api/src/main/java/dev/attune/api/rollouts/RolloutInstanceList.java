@@ -28,7 +28,10 @@ public record RolloutInstanceList(
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean restarted,
             @JsonPropertyDescription("True if a LOST instance has shut down gracefully.")
                     @JsonInclude(JsonInclude.Include.NON_NULL)
-                    @Nullable Boolean left) {}
+                    @Nullable Boolean left,
+            @JsonPropertyDescription("Why it is in its state, such as stalled or stuck, if a decision depends on that.")
+                    @JsonInclude(JsonInclude.Include.NON_NULL)
+                    @Nullable String cause) {}
 
     /** A connected instance that does not take part in rollouts. */
     public record Bystander(String application, String id) {}

@@ -1,6 +1,7 @@
 package dev.attune.rollout.agent;
 
 import dev.attune.model.rollout.Answer;
+import dev.attune.model.rollout.ClientSentences;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.plan.RolloutKind;
@@ -264,7 +265,8 @@ public final class Agent {
                     .map(kind -> directive(rollout, kind, RestartScope.NONE));
         return asked.or(() -> RestartDirectives.findRecheck(rollout, to.local.instance, progress))
                 .map(kind -> directive(rollout, kind, RestartDirectives.findScope(record, progress))
-                        .withBaseline(Answer.findBaseline(progress.reason()).orElse("")));
+                        .withBaseline(
+                                ClientSentences.findBaseline(progress.reason()).orElse("")));
     }
 
     private void ask(RolloutId id, Subscription to, Directive wanted, List<PendingDirective> due) {
@@ -419,7 +421,7 @@ public final class Agent {
         boolean keepsReason = weakest.reason().isEmpty()
                 && !stored.abstains()
                 && stored.cause() == TargetCause.OTHER
-                && Answer.findBaseline(stored.reason()).isEmpty();
+                && ClientSentences.findBaseline(stored.reason()).isEmpty();
         String reason = keepsReason ? stored.reason() : weakest.reason();
         InstanceState state = AnswerRanking.state(weakest.kind());
         // A restart in a rollback applies the earlier release.

@@ -1,6 +1,6 @@
 package dev.attune.rollout.agent;
 
-import dev.attune.model.rollout.Answer;
+import dev.attune.model.rollout.ClientSentences;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.plan.RolloutPlan;
@@ -72,7 +72,7 @@ final class RestartDirectives {
         return progress.state() == InstanceState.RESTARTING
                 && countsStart(record, instance, progress)
                 && progress.starts() == 0
-                && !Answer.findBaseline(progress.reason()).equals(Optional.of(Answer.SUPERVISED));
+                && !ClientSentences.isSupervised(progress.reason());
     }
 
     /**

@@ -1,6 +1,6 @@
 package dev.attune.rollout.coordinate;
 
-import dev.attune.model.rollout.Answer;
+import dev.attune.model.rollout.ClientSentences;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
@@ -88,8 +88,7 @@ final class CanaryTests {
     /** A supervisor can start the next process before the canary counts as lost. */
     private static boolean hasDied(InstanceProgress progress) {
         return progress.state() == InstanceState.LOST
-                || (progress.state() == InstanceState.FAILED
-                        && progress.reason().equals(Answer.RESTARTED_UNASKED));
+                || (progress.state() == InstanceState.FAILED && ClientSentences.isUnaskedRestart(progress.reason()));
     }
 
     private Optional<String> findTarget(Predicate<InstanceProgress> condition) {

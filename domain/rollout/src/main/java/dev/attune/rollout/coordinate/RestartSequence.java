@@ -1,6 +1,6 @@
 package dev.attune.rollout.coordinate;
 
-import dev.attune.model.rollout.Answer;
+import dev.attune.model.rollout.ClientSentences;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
@@ -173,7 +173,7 @@ final class RestartSequence {
         return plan.isRequested()
                 && !record.phase().isUndo()
                 && progress.starts() == 0
-                && !Answer.findBaseline(progress.reason()).equals(Optional.of(Answer.SUPERVISED));
+                && !ClientSentences.isSupervised(progress.reason());
     }
 
     /** Until one restart has worked, a missing supervisor or a shutdown that always hangs could take down every instance. */

@@ -1,6 +1,7 @@
 package dev.attune.rollout.record;
 
 import dev.attune.model.rollout.Answer;
+import dev.attune.model.rollout.ClientSentences;
 import java.util.Optional;
 
 /**
@@ -88,7 +89,7 @@ public record InstanceProgress(
 
     /** Returns why the instance abstained in its last response; empty if it did not. */
     public Optional<String> findAbstention() {
-        return state.isRefusal() ? Optional.empty() : Answer.findAbstention(reason);
+        return state.isRefusal() ? Optional.empty() : ClientSentences.findAbstention(reason);
     }
 
     public boolean abstains() {
@@ -98,7 +99,7 @@ public record InstanceProgress(
     /** Returns why an applied release is not in effect, such as keys that need a restart; empty if it is in effect. */
     public String notInEffect() {
         return state == InstanceState.APPLIED && !isNonVoter()
-                ? findAbstention().orElse(Answer.withoutUnchecked(reason))
+                ? findAbstention().orElse(ClientSentences.withoutUnchecked(reason))
                 : "";
     }
 

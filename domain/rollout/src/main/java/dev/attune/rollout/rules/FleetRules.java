@@ -1,6 +1,7 @@
 package dev.attune.rollout.rules;
 
 import dev.attune.model.rollout.Answer;
+import dev.attune.model.rollout.ClientSentences;
 import dev.attune.model.rollout.Directive;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.RolloutPlan;
@@ -337,8 +338,7 @@ public final class FleetRules {
     /** Returns whether a target is a supervisor in its turn. It stays connected while it reloads or restarts its program. */
     public static boolean isReloading(RolloutRecord record, InstanceProgress progress) {
         return progress.state() == InstanceState.RESTARTING
-                && (!record.plan().restarts().isRequested()
-                        || Answer.findBaseline(progress.reason()).equals(Optional.of(Answer.SUPERVISED)));
+                && (!record.plan().restarts().isRequested() || ClientSentences.isSupervised(progress.reason()));
     }
 
     /** Returns whether a canary of a rollout with restarts was not running at the vote, so that it may need a start to respond. */

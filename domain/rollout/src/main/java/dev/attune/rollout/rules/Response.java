@@ -3,8 +3,10 @@ package dev.attune.rollout.rules;
 import dev.attune.model.rollout.Answer;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
+import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.PhaseDirectives;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.StoredReasons;
 import dev.attune.rollout.record.TargetCause;
 import java.util.Optional;
 
@@ -14,7 +16,6 @@ import java.util.Optional;
  * @param instance the name in messages, such as {@code orders/orders-1}
  */
 public record Response(String application, String instance, State state, String reason) {
-    private static final String DISCONNECTED = "disconnected";
 
     /** What the instance has said so far. */
     public enum State {
@@ -65,16 +66,17 @@ public record Response(String application, String instance, State state, String 
 
     /** Returns this response after a lost connection. */
     public Response toVanished() {
-        return with(State.SILENT, DISCONNECTED);
+        return with(State.SILENT, StoredReasons.DISCONNECTED);
     }
 
     /** Returns whether the instance has the release, but cannot confirm it. */
     boolean isOnlyDelivered() {
-        return state == State.ABSTAINED && reason.equals(TargetCause.NO_VOTE.encode());
+        return state == State.ABSTAINED
+                && StoredReasons.readTargetCause(InstanceState.APPLIED, reason) == TargetCause.NO_VOTE;
     }
 
     public boolean hasVanished() {
-        return state == State.SILENT && reason.equals(DISCONNECTED);
+        return state == State.SILENT && StoredReasons.isDisconnection(reason);
     }
 
     public Response with(Answer answer) {

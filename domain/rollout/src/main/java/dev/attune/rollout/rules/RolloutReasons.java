@@ -1,6 +1,6 @@
 package dev.attune.rollout.rules;
 
-import dev.attune.model.rollout.Answer;
+import dev.attune.model.rollout.ClientSentences;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The sentences in which a rollout names an instance, and quotes its reason after a colon. */
+/** The sentences in which a rollout names an instance, and quotes its reason after a colon. {@code StoredReasons} removes the quote by these phrases. */
 public final class RolloutReasons {
 
     private static final String REJECTED = " rejected the release";
@@ -26,16 +26,7 @@ public final class RolloutReasons {
     private static final String SKIPPED = " did not restart";
     private static final String UNCHECKED = " could not be checked fully";
 
-    // Earlier versions stored the name of the instance's state in place of a phrase.
-    private static final String PHRASES =
-            String.join("|", REJECTED, FAILED, LOST, RESTART_FAILED, ABSTAINED, UNCHECKED, " [A-Z_]+");
-
     private RolloutReasons() {}
-
-    /** Returns a reason without the text of the instance that it quotes, which may contain a value. */
-    public static String withoutInstanceText(String reason) {
-        return reason.replaceFirst("(?s)(" + PHRASES + "): .*", "$1");
-    }
 
     /** Returns why an instance that rejected the release, failed or is lost counts against the release. */
     static String describe(InstanceRef instance, InstanceProgress progress) {
@@ -107,7 +98,7 @@ public final class RolloutReasons {
                                                 && progress.state() == InstanceState.APPLIED
                                                 && !progress.isNewcomer()
                                                 && !progress.restarted())),
-                        describeFirst(rollout, UNCHECKED, progress -> Answer.findUnchecked(progress.reason())),
+                        describeFirst(rollout, UNCHECKED, progress -> ClientSentences.findUnchecked(progress.reason())),
                         describeAbstentions(rollout),
                         rollout.record().plan().strategy().byMajority()
                                 ? describeOutvoted(FleetTally.of(rollout))

@@ -5,6 +5,7 @@ import dev.attune.model.config.FileContent;
 import dev.attune.model.config.KeyReport;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.rollout.Answer;
+import dev.attune.model.rollout.ClientSentences;
 import dev.attune.model.rollout.Directive;
 import dev.attune.model.session.ClientFrame.FileState;
 import java.util.ArrayList;
@@ -196,7 +197,7 @@ public final class ResultInference {
             Optional<KeyStatus> failure = findFailure(effect, file, state.keys());
             if (failure.isPresent()
                     && hasImports(file)
-                    && failure.get().detail().startsWith(KeyStatus.HELD_BACK))
+                    && ClientSentences.readTopic(failure.get().detail()) == ClientSentences.Topic.HELD_BACK)
                 return judgeVeto(directive, effect, file, failure.get().detail());
             if (failure.isPresent()) return toFailure(directive, failure.get());
             if (!state.applied() && state.keys().changed().stream().noneMatch(ResultInference::hasFailed))

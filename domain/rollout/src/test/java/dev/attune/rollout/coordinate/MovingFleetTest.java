@@ -16,9 +16,9 @@ import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecordCodec;
+import dev.attune.rollout.record.StoredReasons;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.rollout.rules.Departure;
-import dev.attune.rollout.rules.RolloutReasons;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -78,7 +78,7 @@ final class MovingFleetTest {
         assertThat(scene.record().phase()).isEqualTo(Phase.COMMITTED);
         assertThat(scene.record().reason())
                 .isEqualTo("no instance checked the release; orders/i0 abstained: it is starting");
-        assertThat(RolloutReasons.withoutInstanceText(scene.record().reason())).endsWith("orders/i0 abstained");
+        assertThat(StoredReasons.withoutInstanceText(scene.record().reason())).endsWith("orders/i0 abstained");
     }
 
     @Test

@@ -16,8 +16,8 @@ import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.rollout.record.StoredReasons;
 import dev.attune.rollout.record.TargetCause;
-import dev.attune.rollout.rules.RolloutReasons;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ final class NewcomersTest {
 
         assertThat(record.phase()).isEqualTo(Phase.ROLLING_BACK);
         assertThat(record.reason()).contains("no room");
-        assertThat(RolloutReasons.withoutInstanceText(record.reason())).doesNotContain("no room");
+        assertThat(StoredReasons.withoutInstanceText(record.reason())).doesNotContain("no room");
     }
 
     @Test

@@ -137,8 +137,7 @@ public final class PrometheusClient {
     }
 
     private static AttuneException describeSelection(PrometheusServer server, Throwable cause) {
-        String message = String.valueOf(cause.getMessage());
-        return message.contains(BoundedText.TOO_LARGE) || message.contains(BoundedText.NO_MEMORY)
+        return cause instanceof AttuneException
                 ? new AttuneException(ErrorCode.TOO_LARGE, "the result of Prometheus is too large")
                 : new AttuneException(
                         ErrorCode.UNAVAILABLE, describe(server, cause).reading().missing());
@@ -172,10 +171,11 @@ public final class PrometheusClient {
         LOG.debug("event=prometheus-query-failed server={}", server, cause);
         if (cause instanceof HttpTimeoutException || cause instanceof TimeoutException)
             return PrometheusResponse.failure("Prometheus did not respond within " + TIMEOUT.toSeconds() + " s");
-        if (String.valueOf(cause.getMessage()).contains(BoundedText.NO_MEMORY))
-            return PrometheusResponse.failure("too many large results arrived at once");
-        if (String.valueOf(cause.getMessage()).contains(BoundedText.TOO_LARGE))
-            return PrometheusResponse.failure("the result is too large (expected: one series; use sum or max)");
+        if (cause instanceof AttuneException limit)
+            return PrometheusResponse.failure(
+                    limit.code() == ErrorCode.OVERLOADED
+                            ? "too many large results arrived at once"
+                            : "the result is too large (expected: one series; use sum or max)");
         return PrometheusResponse.failure(
                 "Prometheus is unreachable (" + cause.getClass().getSimpleName() + ")");
     }

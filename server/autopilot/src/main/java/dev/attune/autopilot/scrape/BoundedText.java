@@ -1,7 +1,8 @@
 package dev.attune.autopilot.scrape;
 
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -14,13 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Receives a response body as text, and aborts if it exceeds a size limit or a timeout. */
+/** Receives a response body as text, and aborts if it exceeds a timeout, a size limit ({@code TOO_LARGE}) or the memory ({@code OVERLOADED}). */
 public final class BoundedText implements HttpResponse.BodySubscriber<String> {
-    /** The message of the failure when there is no memory for the body. */
-    public static final String NO_MEMORY = "body: the memory for receiving it is full";
-
-    /** Starts the message for a body above the limit. */
-    public static final String TOO_LARGE = "body: more than ";
 
     private final int bytesMax;
     private final Duration timeMax;
@@ -61,11 +57,12 @@ public final class BoundedText implements HttpResponse.BodySubscriber<String> {
         if (from == null) return;
         for (ByteBuffer part : parts) {
             if (received.size() + part.remaining() > bytesMax) {
-                text.completeExceptionally(new IOException(TOO_LARGE + bytesMax + " bytes"));
+                text.completeExceptionally(
+                        new AttuneException(ErrorCode.TOO_LARGE, "body: more than " + bytesMax + " bytes"));
                 return;
             }
             if (!reserve.test((long) received.size() + part.remaining())) {
-                text.completeExceptionally(new IOException(NO_MEMORY));
+                text.completeExceptionally(new AttuneException(ErrorCode.OVERLOADED, "body: no memory"));
                 return;
             }
             byte[] bytes = new byte[part.remaining()];

@@ -9,7 +9,6 @@ import dev.attune.health.work.TrafficRecorder;
 import dev.attune.health.work.WorkTimer;
 import dev.attune.model.signal.LogLine;
 import dev.attune.model.signal.Measurement;
-import dev.attune.services.notify.event.LogExcerpts;
 import dev.attune.signals.series.ComparisonSide;
 import dev.attune.signals.series.Eviction;
 import dev.attune.signals.series.RequestMetric;
@@ -437,7 +436,8 @@ final class AppSignals {
         LogTemplate template = templates.find(error.template());
         if (template == null) return error;
         return new NewError(
-                LogExcerpts.quote(error.template(), Excerpts.truncate(template.text(), TEMPLATE_EXCERPT_LENGTH)),
+                // StoredReasons removes the text from notifications.
+                error.template() + " (" + Excerpts.truncate(template.text(), TEMPLATE_EXCERPT_LENGTH) + ")",
                 error.canaryLines(),
                 error.canaryInstances(),
                 error.canaryMinutes(),

@@ -6,6 +6,7 @@ import dev.attune.api.warnings.WarningCode;
 import dev.attune.model.config.ChangeForecast.Entry;
 import dev.attune.model.config.ChangeForecast.Warning;
 import dev.attune.model.config.KeyStatus;
+import dev.attune.model.rollout.ClientSentences;
 import dev.attune.rollout.rules.FleetRules;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.rules.Response;
@@ -39,7 +40,13 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
             DryRunVote none = unvoted.or(votes::describeAbstentions)
                     .map(DryRunVote::unchecked)
                     .orElse(DryRunVote.NO_VOTERS);
-            return new DryRunVote(none.outcome(), none.summary(), keys, List.of(), Set.of());
+            boolean abstained = unvoted.isEmpty() && votes.has(Response.State.ABSTAINED);
+            return new DryRunVote(
+                    abstained ? DryRunVote.Outcome.ABSTAINED : none.outcome(),
+                    none.summary(),
+                    keys,
+                    List.of(),
+                    Set.of());
         }
         List<String> parts = new ArrayList<>();
         parts.add("accepted by " + votes.countAgreed() + " of " + votes.countAll() + " instances");
@@ -60,7 +67,8 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
         for (ForecastGroup group : forecasts) {
             for (Entry each : group.forecast().entries()) {
                 counts.merge(new Row(group.application(), each), group.instances(), Integer::sum);
-                if (each.status().isKnownToBeRead()) read.add(each.status().key());
+                if (ClientSentences.isKnownToBeRead(each.status()))
+                    read.add(each.status().key());
             }
         }
         return counts.entrySet().stream()
@@ -75,7 +83,8 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
         KeyStatus status = row.entry.status();
         Warning warning = row.entry.warning();
         // Few of the applications that import a file read all its keys.
-        boolean hinted = !status.detail().isEmpty() && !status.hasFixedCondition();
+        boolean hinted = !status.detail().isEmpty()
+                && ClientSentences.readTopic(status.detail()) != ClientSentences.Topic.CONDITION_FIXED;
         if (warning == Warning.NOT_READ && !hinted && read.contains(status.key())) warning = Warning.NONE;
         String detail = row.entry.toStatus().detail();
         String effect = warning == Warning.UNCHECKED

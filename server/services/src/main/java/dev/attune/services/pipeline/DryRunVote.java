@@ -54,7 +54,9 @@ public record DryRunVote(
         ACCEPTED,
         REJECTED,
         /** No instance of an affected application has voted. */
-        UNCHECKED
+        UNCHECKED,
+        /** The instances have responded, but none could check the content. */
+        ABSTAINED
     }
 
     public static DryRunVote unchecked(String cause) {
@@ -116,10 +118,13 @@ public record DryRunVote(
             all.add(WarningCode.NOT_CHECKED.with("the forecast omits applications that you may not read"));
         all.addAll(RequestWarnings.drain());
         return new VoteResponse(
-                outcome.name().toLowerCase(Locale.ROOT),
+                outcome == Outcome.ABSTAINED
+                        ? VoteResponse.UNCHECKED
+                        : outcome.name().toLowerCase(Locale.ROOT),
                 summary,
                 visible,
                 ApiValues.emptyToNull(List.copyOf(all)),
-                checks == RequiredChecks.UNPROTECTED ? null : checks.word());
+                checks == RequiredChecks.UNPROTECTED ? null : checks.word(),
+                outcome == Outcome.ABSTAINED ? true : null);
     }
 }

@@ -22,6 +22,7 @@ import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.StepCause;
 import dev.attune.rollout.record.StoredReasons;
+import dev.attune.rollout.record.TargetCause;
 import dev.attune.rollout.record.VerdictCause;
 import dev.attune.services.outcomes.WriteCourses;
 import java.util.ArrayList;
@@ -198,6 +199,7 @@ public final class RolloutJson {
                 progress.step(),
                 time(progress.timeMillis()),
                 progress.restarted() ? true : null,
-                progress.cause().isOrderlyStop() ? true : null);
+                progress.cause().isOrderlyStop() ? true : null,
+                progress.cause() == TargetCause.OTHER ? null : WriteCourses.toWord(progress.cause()));
     }
 }

@@ -40,7 +40,6 @@ import dev.attune.services.notify.delivery.NotificationLoop;
 import dev.attune.services.notify.delivery.NotificationLoop.Dependencies;
 import dev.attune.services.notify.delivery.NotificationMetrics;
 import dev.attune.services.notify.delivery.NotificationSender;
-import dev.attune.services.notify.event.LogExcerpts;
 import dev.attune.services.notify.event.Notification;
 import dev.attune.services.notify.event.TuningAlert;
 import dev.attune.services.publish.FileServices;
@@ -497,7 +496,7 @@ final class NotificationDeliveryTest {
     @Test
     void logText_isLeftOut() {
         String start = "new error on canaries only: template ";
-        String quoted = start + LogExcerpts.quote("ee43a1b2c3d4", "No webhook (of ann), 2 lines of\nbob");
+        String quoted = start + "ee43a1b2c3d4 (No webhook (of ann), 2 lines of\nbob)";
         alert(quoted + ", 12 lines. If that is intended (or not), repeat it");
         alert(start + "ee43a1b2c3d4 (No webhook of ann, and truncated");
         alert("A new template (blue)");

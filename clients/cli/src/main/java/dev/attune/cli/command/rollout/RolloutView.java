@@ -183,16 +183,11 @@ final class RolloutView {
             if (i + 1 < all.size()
                     && all.get(i + 1).stage() == stage.stage()
                     && stage.judgement().equals("UNDECIDED")) continue;
-            lines.add("  stage " + stage.stage() + " " + describeVerdict(stage));
+            lines.add("  stage " + stage.stage() + " " + ApiWords.state(stage.judgement()) + ": " + stage.reason());
             for (var application : stage.applications())
                 for (var check : application.guards()) lines.add(describeCheck(check));
         }
         return lines;
-    }
-
-    private static String describeVerdict(StageAssessment stage) {
-        if (stage.reason().startsWith("inconclusive: ")) return stage.reason();
-        return ApiWords.state(stage.judgement()) + ": " + stage.reason();
     }
 
     private static String describeCheck(StageAssessment.Check check) {

@@ -21,8 +21,6 @@ import picocli.CommandLine.Option;
 
 /** The options that make a dry run fail on its warnings. */
 public final class WarningOption {
-    /** Starts the summary of a vote in which the instances have responded, but could not check the change. */
-    private static final String ABSTAINED = "not checked: no vote from ";
 
     @Option(
             names = "--fail-on-warning",
@@ -76,7 +74,7 @@ public final class WarningOption {
         if (vote.outcome().equals(VoteResponse.REJECTED)) throw fail(SafeText.of(vote.summary()));
         CodedWarning missing = WarningCode.NO_VOTE.with(SafeText.of(vote.summary()));
         if (vote.outcome().equals(VoteResponse.ACCEPTED) || acceptedIn(vote).test(missing)) return;
-        if (!vote.summary().startsWith(ABSTAINED)) throw fail(missing.message() + advise(List.of(missing)));
+        if (vote.abstained() == null) throw fail(missing.message() + advise(List.of(missing)));
         // Accepting no-vote would also pass a dry run that reaches no instance.
         CodedWarning abstention = WarningCode.NOT_CHECKED.with(missing.message());
         if (!acceptedIn(vote).test(abstention))

@@ -21,7 +21,7 @@ import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
-import dev.attune.rollout.rules.RolloutReasons;
+import dev.attune.rollout.record.StoredReasons;
 import dev.attune.services.bake.HarmReport;
 import dev.attune.services.notify.event.Notification.ReleasedFile;
 import dev.attune.services.problems.DatedProblem;
@@ -174,7 +174,7 @@ public final class EventExtractor {
                     environment,
                     change,
                     "was not released as scheduled",
-                    RolloutReasons.withoutInstanceText(change.note()));
+                    StoredReasons.withoutInstanceText(change.note()));
     }
 
     private void addChange(EventType type, String environment, Change change, String outcome, String message) {
@@ -270,7 +270,7 @@ public final class EventExtractor {
                 Map.of("author", author, "rollout", Long.toString(rollout.number()), "outcome", outcome);
         Notification notification = create(EventType.ROLLOUT_ENDED, scope, summary, labels);
         found.add(new Occurrence.RolloutEnded(
-                notification.withMessage(RolloutReasons.withoutInstanceText(rollout.reason())), rollout));
+                notification.withMessage(StoredReasons.withoutInstanceText(rollout.reason())), rollout));
     }
 
     private void addWaiting(RolloutRecord rollout) {

@@ -2,6 +2,7 @@ package dev.attune.services.notify.event;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.rollout.record.StoredReasons;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -119,7 +120,7 @@ public record Notification(
     }
 
     private static String sanitize(String text) {
-        String masked = SECRET.matcher(LogExcerpts.remove(text)).replaceAll(SecretSyntax.MASK);
+        String masked = SECRET.matcher(StoredReasons.withoutLogText(text)).replaceAll(SecretSyntax.MASK);
         return masked.codePointCount(0, masked.length()) <= TEXT_MAX
                 ? masked
                 : masked.substring(0, masked.offsetByCodePoints(0, TEXT_MAX - 1)) + "…";

@@ -3,6 +3,7 @@ package dev.attune.services.notify.event;
 import dev.attune.api.health.Finding;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.StepCause;
+import dev.attune.rollout.record.StoredReasons;
 import dev.attune.services.problems.OpenProblem;
 import dev.attune.services.problems.ProblemScope;
 import java.util.List;
@@ -22,15 +23,14 @@ public final class WaitingRollout {
                 .map(each -> each.file().application())
                 .distinct()
                 .toList();
-        // After a colon, a reason quotes an instance or a person.
-        String reason = rollout.reason().split(": ", 2)[0];
+
         return new OpenProblem(
                 new ProblemScope(rollout.environment(), applications, false),
                 new Finding(
                         severity,
                         "rollout-paused",
                         address,
-                        "Rollout " + address + " waits for a person: " + reason,
+                        "Rollout " + address + " waits for a person: " + StoredReasons.withoutQuote(rollout.reason()),
                         "Continue or abort it. For details: attune rollout show " + rollout.environment() + " "
                                 + rollout.number()));
     }

@@ -6,10 +6,12 @@ import dev.attune.config.instance.GoodStarts;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.release.Pointer;
 import dev.attune.model.config.Coordinate;
+import dev.attune.services.changes.UndoneWrites;
 import dev.attune.services.crashes.LostConnections.Loss;
 import dev.attune.services.crashes.LostConnections.Start;
 import dev.attune.services.instances.StartComparison;
 import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.policies.PolicyTexts;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -189,10 +191,12 @@ final class CrashAnalysis {
 
     /** Returns the earliest first. */
     private List<Suspect> listSuspects(RecentWrites writes, long sinceMillis) {
+        UndoneWrites undone = new UndoneWrites(
+                view.store(), new RolloutIndexCache(view.store()), view, application.environment(), sinceMillis);
         List<Suspect> suspects = new ArrayList<>();
         files.forEach((file, pointer) -> {
             if (hasMoved(file, pointer, sinceMillis))
-                suspects.addAll(writes.listSuspects(view, file, pointer.stable()));
+                suspects.addAll(writes.listSuspects(view, undone, file, pointer.stable()));
         });
         suspects.sort(Comparator.comparingLong(Suspect::timeMillis));
         return suspects;

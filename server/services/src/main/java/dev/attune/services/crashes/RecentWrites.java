@@ -10,7 +10,9 @@ import dev.attune.config.instance.CrashReport;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.model.config.Coordinate;
+import dev.attune.rollout.plan.FileMove;
 import dev.attune.services.audit.AuditScanner;
+import dev.attune.services.changes.UndoneWrites;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.outcomes.WriteResults;
@@ -34,6 +36,8 @@ final class RecentWrites {
     private static final long EXIT_MILLIS = 5_000;
     // As in server.port, HTTP_PORT and grpcPort, but not in report or attune.import.
     private static final Pattern PORT_KEY = Pattern.compile("Port|(?i:(?<![a-z])port|addr|listen|bind)");
+
+    private static final Set<Action> SUSPECT_ACTIONS = Set.of(Action.RELEASE, Action.DELETE, Action.CANARY_RELEASE);
 
     private final List<Write> rolledBack = new ArrayList<>();
     // The newest first.
@@ -126,46 +130,30 @@ final class RecentWrites {
     }
 
     /** Returns the writes of a file that no rollback has undone. */
-    List<CrashReport.Suspect> listSuspects(StoreView view, Coordinate file, long current) {
-        List<CrashReport.Suspect> suspects = new ArrayList<>();
-        // After a rollback, the digest of the content that it has restored.
-        String restored = null;
-        for (Write write : writes) {
-            Edit edit = findEdit(view, write, file, current).orElse(null);
-            if (edit == null) continue;
-            String digest = view.get(FileKeys.release(file, edit.after()))
-                    .map(each -> StoredRelease.decode(each).release().sha256())
-                    .orElse("");
-            if (restored == null || restored.equals(digest))
-                restored = edit.action() == Action.ROLLBACK ? digest : null;
-            if (restored == null && edit.action() != Action.TUNING)
-                suspects.add(new CrashReport.Suspect(
-                        file,
-                        edit.after(),
-                        write.record.timeMillis(),
-                        edit.before() == 0,
-                        write.revision,
-                        write.reachedMillis));
-        }
-        return suspects;
+    List<CrashReport.Suspect> listSuspects(StoreView view, UndoneWrites undone, Coordinate file, long current) {
+        return writes.stream()
+                .flatMap(write -> findEdit(view, write, file, current)
+                        .filter(edit -> SUSPECT_ACTIONS.contains(edit.action())
+                                && undone.find(List.of(new FileMove(file, edit.before(), edit.after())))
+                                        .isEmpty())
+                        .map(edit -> new CrashReport.Suspect(
+                                file,
+                                edit.after(),
+                                write.record.timeMillis(),
+                                edit.before() == 0,
+                                write.revision,
+                                write.reachedMillis))
+                        .stream())
+                .toList();
     }
 
     private static Optional<Edit> findEdit(StoreView view, Write write, Coordinate file, long current) {
         List<Edit> edits = write.record.files();
         if (edits != null)
-            return edits.stream()
-                    .filter(each -> each.file().equals(file) && changesFile(each.action()))
-                    .findFirst();
+            return edits.stream().filter(each -> each.file().equals(file)).findFirst();
         return view.get(FileKeys.release(file, current))
                 .filter(each -> each.createRevision() == write.revision)
                 .map(each -> StoredRelease.decode(each).release())
                 .map(each -> new Edit(file, Action.of(each.kind()), each.parent(), current));
-    }
-
-    private static boolean changesFile(Action action) {
-        return switch (action) {
-            case RELEASE, ROLLBACK, TUNING, DELETE, CANARY_RELEASE -> true;
-            case CANARY_SET, CANARY_CHANGE, CANARY_DROP, RESTART -> false;
-        };
     }
 }

@@ -15,11 +15,13 @@ import dev.attune.config.audit.WriteResult;
 import dev.attune.config.instance.CrashReport;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.release.GrayDraft;
+import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Audience;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.agent.ClientTraits;
 import dev.attune.services.audit.Audit;
@@ -30,11 +32,13 @@ import dev.attune.services.instances.InstanceRegistry;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreKeyspace;
+import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.publish.PublishService;
 import dev.attune.services.publish.WriteOptions;
 import dev.attune.services.rollouts.Voters;
 import dev.attune.services.settings.SettingsService;
+import dev.attune.services.undo.RollbackIntent;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -185,6 +189,22 @@ final class CrashDetectorTest {
                 .containsExactly("attune rollback prod/orders --to 2030-01-01T00:00:10Z --shared --secrets");
         files.rollback(ADMIN, SHARED, 1, WHY);
         assertThat(pass(5)).isEmpty();
+    }
+
+    @Test
+    void laterWrite_staysASuspect_whenOnlyAnEarlierOneIsUndone() {
+        long later = files.set(ADMIN, SHARED, "threads", "9999", WHY).revision();
+        pass(5);
+        services.pipeline()
+                .write(
+                        new FileEdit.RollBack(SHARED, 3, 1, new RollbackIntent.Undo(2, false)),
+                        new ReleaseMetadata("ada", "", clock.millis(), 3, 0, ReleaseKind.ROLLBACK),
+                        List.of(),
+                        null);
+        pass(5);
+        fleet.forEach(Connection::lose);
+
+        assertThat(pass(60)).extracting(CrashInfo::undo).containsExactly("attune rollback prod --write " + later);
     }
 
     @Test

@@ -62,10 +62,7 @@ public final class Credentials {
         for (var part : content.documents()) {
             String text = content.text().substring(part.start(), part.end());
             // Most files have a key for each line that is no comment.
-            if (text.lines()
-                            .filter(line -> !line.isEmpty() && line.charAt(0) != '#')
-                            .count()
-                    <= part.keys().size()) continue;
+            if (countLines(text) <= part.keys().size()) continue;
             Map<String, MatchResult> last = new LinkedHashMap<>();
             NamedValue.LINE.matcher(text).results().forEach(line -> {
                 MatchResult earlier = last.put(line.group(2), line);
@@ -75,6 +72,15 @@ public final class Credentials {
         }
         removePublic(content, found.values());
         return found;
+    }
+
+    /** Counts the lines that are neither empty nor comments, without the copies of {@link String#lines}. */
+    private static int countLines(String text) {
+        int count = 0;
+        for (int i = 0; i < text.length(); i++)
+            if ((i == 0 || text.charAt(i - 1) == '\n' || text.charAt(i - 1) == '\r')
+                    && "#\r\n".indexOf(text.charAt(i)) < 0) count++;
+        return count;
     }
 
     private static Document maskOverridden(Document content) {

@@ -119,9 +119,10 @@ public final class WriteChecks {
 
     /** Returns the first messages as one text. */
     public static Optional<String> summarize(List<String> messages) {
-        return messages.stream()
-                .limit(MESSAGES_MAX)
-                .reduce((one, other) -> one + " " + other)
-                .map(text -> text + (messages.size() > MESSAGES_MAX ? " More such warnings are omitted." : ""));
+        if (messages.isEmpty()) return Optional.empty();
+        return Optional.of(
+                messages.size() > MESSAGES_MAX
+                        ? String.join(" ", messages.subList(0, MESSAGES_MAX)) + " More such warnings are omitted."
+                        : String.join(" ", messages));
     }
 }

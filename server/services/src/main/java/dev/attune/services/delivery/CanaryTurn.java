@@ -19,6 +19,7 @@ import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.delivery.WriteQueue.Presence;
 import dev.attune.services.delivery.WriteQueue.Ticket;
 import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.outcomes.WriteResults;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.PreparedWrite;
@@ -242,7 +243,7 @@ final class CanaryTurn {
     }
 
     /** The CLI shows the message up to its last parenthesis. */
-    private static String describeWait(Optional<RolloutRecord> stage, List<Ticket> ahead) {
+    private String describeWait(Optional<RolloutRecord> stage, List<Ticket> ahead) {
         String queue = ahead.isEmpty()
                 ? ""
                 : ahead.size() + (ahead.size() == 1 ? " write is" : " writes are") + " ahead in the queue, the next by "
@@ -250,7 +251,8 @@ final class CanaryTurn {
         if (stage.isEmpty())
             return ProtectedWrites.WAITS + ", or waits for one (" + queue
                     + "). Try again at once to stay in the queue.";
-        return ProtectedWrites.WAITS + " (rollout " + stage.get().number() + " by "
+        return ProtectedWrites.WAITS + " (write "
+                + WriteResults.findWrite(view, plan.environment(), stage.get().number()) + " by "
                 + stage.get().plan().author() + (queue.isEmpty() ? "" : "; " + queue)
                 + "). Try again at once to stay in the queue, or replace it with a rollback or --strategy immediate.";
     }

@@ -179,7 +179,7 @@ final class CheckedWrite {
                 }
                 return parts.open.findSuccessor(plan.files().get(0).file(), poll.number(), revision);
             } catch (AttuneException e) {
-                if (view.elapsedMillis() >= endMillis) throw toUnknown(String.valueOf(e.getMessage()));
+                if (view.elapsedMillis() >= endMillis) throw toUnknown(String.valueOf(e.getMessage()), revision);
                 Futures.sleep(RETRY_MILLIS);
             }
         }
@@ -204,10 +204,10 @@ final class CheckedWrite {
     }
 
     /** Any other code would say that nothing was applied. */
-    private AttuneException toUnknown(String cause) {
+    private AttuneException toUnknown(String cause, long write) {
         return new AttuneException(
                 ErrorCode.OUTCOME_UNKNOWN,
-                "The release is published, but can still be rolled back (" + cause + "). Run: attune rollout list "
-                        + plan.environment());
+                "The release is published, but can still be rolled back (" + cause + "). Run: attune history "
+                        + plan.environment() + " --write " + write);
     }
 }

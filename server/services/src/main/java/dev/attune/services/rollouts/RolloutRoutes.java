@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The HTTP routes for rollouts. */
 public final class RolloutRoutes implements Routes {
@@ -168,11 +169,16 @@ public final class RolloutRoutes implements Routes {
     private Reply list(Request request) {
         long limit = request.queryLong("limit", 100);
         RolloutHistory all = rollouts.list(request.principal(), environment(request));
+        List<RolloutRecord> shown = all.records().stream().limit(limit).toList();
         return Reply.json(
                 200,
                 new RolloutList(
-                        RolloutJson.toInfos(all.records().stream().limit(limit), request.responseMemory()),
-                        all.truncated() || all.records().size() > limit));
+                        RolloutJson.toInfos(shown.stream(), request.responseMemory()),
+                        all.truncated() || all.records().size() > limit,
+                        shown.stream()
+                                .collect(Collectors.toMap(
+                                        each -> Long.toString(each.number()),
+                                        each -> rollouts.readWrite(each).number()))));
     }
 
     private CompletableFuture<Reply> get(Request request) {

@@ -84,13 +84,21 @@ class WaitingWritesModelTest {
         assertThat(released).containsExactly(1, 2, 3, 4, 5, 6);
     }
 
+    private long findWrite(long rollout) {
+        return Json.tree(Bytes.utf8(node.send("ann", "GET", "/rollouts", "").text()))
+                .path("writes")
+                .path(Long.toString(rollout))
+                .asLong();
+    }
+
     @Test
     void waitingWrite_isToldWhatItWaitsFor() {
         set("ann", SHOP, 1).requireSuccess();
+        String write = "(write " + findWrite(1);
 
-        assertThat(set("bob", SHOP, 2).text()).startsWith(ProtectedWrites.WAITS + " (rollout 1 by ann).");
+        assertThat(set("bob", SHOP, 2).text()).startsWith(ProtectedWrites.WAITS + " " + write + " by ann).");
         assertThat(set("cy", SHOP, 3).text())
-                .contains("(rollout 1 by ann; 1 write is ahead in the queue, the next by bob)");
+                .contains(write + " by ann; 1 write is ahead in the queue, the next by bob)");
         endStage(Judgement.PASSED);
         assertThat(set("di", SHOP, 4).text()).contains("(2 writes are ahead in the queue, the next by bob)");
     }
@@ -182,7 +190,7 @@ class WaitingWritesModelTest {
         requireWaiting(set("ann", MAIL, 2));
         set("ann", SHOP, 1).requireSuccess();
 
-        assertThat(set("bob", SHARED, 1).text()).contains("(rollout 2 by ann)");
+        assertThat(set("bob", SHARED, 1).text()).contains("(write " + findWrite(2) + " by ann)");
         node.rollouts.judge(InMemoryNode.ENVIRONMENT, 2, Judgement.PASSED, "");
         node.settle();
         requireWaiting(set("ann", SHOP, 2));
@@ -216,7 +224,7 @@ class WaitingWritesModelTest {
 
         assertThat(set("cy", SHOP, 3).text()).contains("the next by bob (scheduled)");
         node.changes.releaseDue();
-        assertThat(set("cy", SHOP, 3).text()).contains("(rollout 2 by bob (scheduled))");
+        assertThat(set("cy", SHOP, 3).text()).contains("(write " + findWrite(2) + " by bob (scheduled))");
     }
 
     private Response set(String author, String file, int value) {

@@ -80,10 +80,12 @@ public final class RolloutCommands {
         public Integer call() {
             var response = context.client().get(path(environment), RolloutList.class);
             context.answer(response, all -> {
-                Table table = Table.of("ROLLOUT", "STRATEGY", "PHASE", "TARGETS", "AUTHOR", "CREATED", "REASON");
+                Table table =
+                        Table.of("ROLLOUT", "WRITE", "STRATEGY", "PHASE", "TARGETS", "AUTHOR", "CREATED", "REASON");
                 for (var each : all.rollouts())
                     table.row(
                             each.number(),
+                            all.writes() == null ? "" : all.writes().getOrDefault(Long.toString(each.number()), 0L),
                             RolloutView.showStrategy(each.plan().strategy()),
                             ApiWords.phase(each) + (each.progress().paused() ? " (paused)" : ""),
                             each.targets(),

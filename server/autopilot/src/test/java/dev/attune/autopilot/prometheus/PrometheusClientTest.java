@@ -69,6 +69,32 @@ final class PrometheusClientTest {
         }
     }
 
+    @Test
+    void aResultAboveTheLimit_isNotTakenForAnOutage() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(new byte[65 << 10]);
+            exchange.close();
+        });
+        server.start();
+        PrometheusClient client = new PrometheusClient();
+        client.configure(Map.of(
+                "prod",
+                new PrometheusServer(
+                        URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/"), Map.of())));
+        try {
+            assertThat(client.query(ORDERS, ExternalQuery.promQl("up"), List.of())
+                            .join()
+                            .reading()
+                            .missing())
+                    .startsWith("the result is too large");
+        } finally {
+            server.stop(0);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -1,6 +1,7 @@
 package dev.attune.services.outcomes;
 
 import dev.attune.config.audit.AuditRecord;
+import dev.attune.config.audit.AuditTexts;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
@@ -22,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** Finds the releases that were current just before a time, by following what each release replaced. Not thread-safe; blocks. */
 public final class PastReleases {
     private static final int AUDIT_RECORDS_MAX = 100_000;
-    private static final String DELETED = " deleted";
 
     private final KeyspaceClient store;
     private final RolloutIndexCache rollouts;
@@ -107,12 +107,10 @@ public final class PastReleases {
         Map<String, Long> found = new HashMap<>();
         AuditScanner log = new AuditScanner(view, Long.MAX_VALUE, timeMillis, "delete");
         for (var commit = log.next(AUDIT_RECORDS_MAX); commit.isPresent(); commit = log.next(AUDIT_RECORDS_MAX))
-            for (AuditRecord record : commit.get().records()) {
-                if (record.timeMillis() < timeMillis || !record.action().startsWith("file.")) continue;
-                for (String target : record.target().split(", ", -1))
-                    if (record.action().equals("file.delete") || target.endsWith(DELETED))
-                        found.merge(target.replace(DELETED, ""), record.timeMillis(), Math::min);
-            }
+            for (AuditRecord record : commit.get().records())
+                if (record.timeMillis() >= timeMillis)
+                    for (String file : AuditTexts.listDeleted(record))
+                        found.merge(file, record.timeMillis(), Math::min);
         hasAllDeletions = log.findContinuation() == 0 && log.findRetentionLimit() == 0;
         return found;
     }

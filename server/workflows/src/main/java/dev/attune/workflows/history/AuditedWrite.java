@@ -2,6 +2,7 @@ package dev.attune.workflows.history;
 
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.config.audit.AuditRecord;
+import dev.attune.config.audit.AuditTexts;
 import dev.attune.config.audit.RollbackRecord;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteRecord.Action;
@@ -60,12 +61,12 @@ record AuditedWrite(
         AuditRecord main = records.stream()
                 .filter(each -> each.write() != null)
                 .findFirst()
-                .or(() -> EarlierWrites.reconstruct(environment, records))
+                .or(() -> AuditTexts.reconstruct(environment, records))
                 .orElse(null);
         if (main == null) return Optional.empty();
         WriteRecord write = Objects.requireNonNull(main.write());
         String change = write.change().isEmpty() && write.checks() == null
-                ? EarlierWrites.findChange(environment, records)
+                ? AuditTexts.findChange(environment, records)
                 : write.change();
         List<Edit> files =
                 write.files() != null ? write.files() : EarlierWrites.listFiles(view, environment, records, change);
@@ -77,10 +78,12 @@ record AuditedWrite(
                 ChangeSuffix.strip(write.message(), change),
                 change,
                 write.rollout(),
-                find(records, "file.emergency").isPresent(),
-                find(records, "file.intended").isPresent(),
+                AuditTexts.find(records, "file.emergency").isPresent(),
+                AuditTexts.find(records, "file.intended").isPresent(),
                 write.checks(),
-                find(records, "file.refused").map(AuditRecord::detail).orElse(null),
+                AuditTexts.find(records, "file.refused")
+                        .map(AuditRecord::detail)
+                        .orElse(null),
                 write.awaited(),
                 followRollout(view, environment, write.rollout(), files),
                 listRepaired(records)));
@@ -102,10 +105,6 @@ record AuditedWrite(
                 .toList();
     }
 
-    static Optional<AuditRecord> find(List<AuditRecord> records, String action) {
-        return records.stream().filter(each -> each.action().equals(action)).findFirst();
-    }
-
     private static List<String> listRepaired(List<AuditRecord> records) {
         return records.stream()
                 .filter(each -> each.action().equals(IncidentRepair.AUDIT_ACTION))
@@ -121,7 +120,7 @@ record AuditedWrite(
 
     /** Returns the steps that an undo would reverse; empty if a release is not known. */
     Optional<List<FileMove>> findMoves(StoreView view) {
-        if (files.stream().anyMatch(each -> each.before() == EarlierWrites.UNKNOWN)) return Optional.empty();
+        if (files.stream().anyMatch(each -> each.before() == AuditTexts.UNKNOWN)) return Optional.empty();
         return Optional.of(files.stream()
                 .filter(each -> isReversible(view, each))
                 .map(each -> new FileMove(each.file(), each.before(), each.after()))

@@ -2,6 +2,7 @@ package dev.attune.workflows.history;
 
 import dev.attune.api.files.DiffResponse;
 import dev.attune.api.overview.HistoryPage;
+import dev.attune.config.audit.AuditTexts;
 import dev.attune.config.audit.WriteRecord.Edit;
 import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.format.SecretSyntax;
@@ -89,7 +90,7 @@ final class EditComparison {
             return Optional.of(edit.keys().stream()
                     .map(each -> new KeyDiff.Entry(each, null, null))
                     .toList());
-        if (edit.before() == EarlierWrites.UNKNOWN) return Optional.empty();
+        if (edit.before() == AuditTexts.UNKNOWN) return Optional.empty();
         Optional<StoredRelease> before = read(edit.file(), edit.before());
         Optional<StoredRelease> after = read(edit.file(), edit.after());
         if ((before.isEmpty() && edit.before() != 0) || (after.isEmpty() && edit.after() != 0)) return Optional.empty();

@@ -2,6 +2,7 @@ package dev.attune.workflows.history;
 
 import dev.attune.api.files.DiffResponse;
 import dev.attune.api.overview.HistoryPage;
+import dev.attune.config.audit.AuditTexts;
 import dev.attune.config.audit.WriteRecord.Action;
 import dev.attune.config.audit.WriteRecord.Edit;
 import dev.attune.config.audit.WriteResult;
@@ -147,7 +148,7 @@ public final class TracedWrite {
     /** Returns whether it adds, replaces or removes a secret, or whether that is not known. */
     public boolean mayChangeSecret(StoreView view) {
         return write.complete(view).files().stream()
-                .anyMatch(each -> each.before() == EarlierWrites.UNKNOWN
+                .anyMatch(each -> each.before() == AuditTexts.UNKNOWN
                         || !listSecrets(view, each.file(), each.before())
                                 .equals(listSecrets(view, each.file(), each.after())));
     }

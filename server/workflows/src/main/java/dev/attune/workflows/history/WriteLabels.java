@@ -2,6 +2,7 @@ package dev.attune.workflows.history;
 
 import dev.attune.config.audit.AuditLink;
 import dev.attune.config.audit.AuditRecord;
+import dev.attune.config.audit.AuditTexts;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.model.config.Coordinate;
@@ -59,7 +60,7 @@ public final class WriteLabels {
     private static List<WriteRecord.Edit> listEdits(StoreView view, AuditRecord record) {
         WriteRecord write = record.write();
         if (write != null && write.files() != null) return write.files();
-        List<WriteRecord.Edit> named = EarlierWrites.listEdits(record);
+        List<WriteRecord.Edit> named = AuditTexts.listEdits(record);
         if (!named.isEmpty()) return named;
         if (write != null && !write.change().isEmpty())
             return EarlierWrites.listChangeEdits(view, write.environment(), write.change());

@@ -2507,11 +2507,17 @@ export interface components {
             restarted?: boolean;
             /** @description True if a LOST instance has shut down gracefully. */
             left?: boolean;
+            /** @description Why it is in its state, such as stalled or stuck, if a decision depends on that. */
+            cause?: string;
         };
         RolloutList: {
             rollouts: components["schemas"]["RolloutInfo"][];
             /** @description Whether older rollouts were omitted. */
             truncated: boolean;
+            /** @description The number of the write that each rollout delivers, by the rollout's number. */
+            writes?: {
+                [key: string]: number;
+            } | null;
         };
         RolloutResponse: {
             /**
@@ -3179,6 +3185,7 @@ export interface components {
             forecast?: components["schemas"]["VoteResponseKey"][];
             codedWarnings?: components["schemas"]["CodedWarning"][];
             checks?: string;
+            abstained?: boolean;
         };
         VoteResponseKey: {
             application: string;

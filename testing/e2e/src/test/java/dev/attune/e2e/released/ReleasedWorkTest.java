@@ -66,7 +66,7 @@ final class ReleasedWorkTest {
 
             assertThat(cli.ok("", "history", "safe", "--since", "100000h")).contains("rolled back");
             assertThat(cli.refused("", "rollout", "watch", "safe", "1")).contains("stopped on the canary");
-            assertThat(cli.ok("", "rollout", "abort", "safe", "2")).contains("rolling back at stage 1");
+            assertThat(cli.ok("", "rollout", "abort", "safe", "2")).contains("rollout 2 rolling back: aborted");
             assertThat(cli.ok("", "get", "safe/orders/app.properties")).isEqualTo("size=1\n");
             assertThat(cli.ok("", "environment", "rules", "safe")).contains("protection");
             cli.ok("", "environment", "protect", "safe");

@@ -3,6 +3,7 @@ package dev.attune.cli.command.rollout;
 import static dev.attune.api.ApiValues.orEmpty;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.api.rollouts.StageAssessment;
@@ -134,7 +135,11 @@ final class RolloutView {
         text.append(' ').append(ApiWords.phase(rollout.info()));
         boolean completing =
                 progress.phase().equals("DO_COMMIT") || progress.phase().equals("COMMITTED");
-        if (progress.stage() > 0 && !completing) text.append(" at stage ").append(progress.stage());
+        // A protected write has tests, and no stages.
+        boolean isTested =
+                ProtectedWrites.UNDECIDED.equals(rollout.info().plan().onInconclusive());
+        if (progress.stage() > 0 && !completing && !isTested)
+            text.append(" at stage ").append(progress.stage());
         if (progress.paused()) text.append(", paused");
         var counts = new StringJoiner(", ", " (", ")").setEmptyValue("");
         countForPeople(rollout).forEach((state, count) -> counts.add(count + " " + ApiWords.state(state)));
@@ -183,7 +188,9 @@ final class RolloutView {
             if (i + 1 < all.size()
                     && all.get(i + 1).stage() == stage.stage()
                     && stage.judgement().equals("UNDECIDED")) continue;
-            lines.add("  stage " + stage.stage() + " " + ApiWords.state(stage.judgement()) + ": " + stage.reason());
+            // The reason of an open verdict says what kind it is.
+            String verdict = stage.judgement().equals("UNDECIDED") ? "" : ApiWords.state(stage.judgement()) + ": ";
+            lines.add("  stage " + stage.stage() + " " + verdict + stage.reason());
             for (var application : stage.applications())
                 for (var check : application.guards()) lines.add(describeCheck(check));
         }

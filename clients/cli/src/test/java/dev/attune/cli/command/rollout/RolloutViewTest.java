@@ -64,7 +64,7 @@ final class RolloutViewTest {
                 {"number": 7, "phase": "STAGE", "judged": [
                   {"stage": 1, "judgement": "PASSED", "reason": "no guard found a problem", "applications": [
                     {"guards": [{"guard": "errors", "verdict": "OK", "margin": 0.5, "reason": "within the margin"}]}]},
-                  {"stage": 2, "judgement": "UNDECIDED", "reason": "no data", "applications": []}]}
+                  {"stage": 2, "judgement": "UNDECIDED", "reason": "inconclusive: no data", "applications": []}]}
                 """;
         var response = SparseJson.read(CliJson.parse(rollout.getBytes(StandardCharsets.UTF_8)), RolloutResponse.class);
 
@@ -72,7 +72,7 @@ final class RolloutViewTest {
                 .containsExactly(
                         "  stage 1 passed: no guard found a problem",
                         "    errors       ok           margin +50.0 %: within the margin",
-                        "  stage 2 undecided: no data");
+                        "  stage 2 inconclusive: no data");
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
-import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.RolloutId;
@@ -22,22 +21,18 @@ import dev.attune.services.delivery.DeliveryMetrics.Outcome;
 import dev.attune.services.files.StoredPointers;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.outcomes.WriteCourses;
 import dev.attune.services.outcomes.WriteResults;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
-import dev.attune.services.pipeline.WriteRecords;
 import dev.attune.services.rollouts.RepeatedWrites;
 import dev.attune.services.rollouts.RolloutLog;
 import dev.attune.services.rollouts.WriteRollouts;
 import dev.attune.services.votes.Poll;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Semaphore;
-import java.util.function.Function;
 
-/** One attempt of a checked write. It carries out the verdicts of its {@link Poll}, and decides nothing itself. Not thread-safe; blocks. */
+/** Publishes a checked write that has passed its vote. It carries out the verdicts of its {@link Poll}, and decides nothing itself. Not thread-safe; blocks. */
 final class CheckedWrite {
     // Long enough for an election.
     private static final long RESOLVE_MILLIS = 10_000;
@@ -58,7 +53,13 @@ final class CheckedWrite {
             OpenWrites open,
             WriteRollouts rollouts,
             Semaphore handovers,
-            DeliveryMetrics metrics) {}
+            DeliveryMetrics metrics) {
+        /** Counts and logs the outcome of a write. */
+        void end(Outcome outcome, RolloutPlan plan, String reason) {
+            metrics.count(outcome);
+            RolloutLog.logWrite(WriteCourses.toWord(outcome), plan, reason);
+        }
+    }
 
     /** @param plan describes the write as the rollout that it can become */
     CheckedWrite(Parts parts, StoreView view, InstanceDelivery.Order order, RolloutPlan plan, Poll poll) {
@@ -71,21 +72,9 @@ final class CheckedWrite {
     }
 
     /** See {@link PreparedWrite#commit}. */
-    DeliveryStatus run(PlannedWrites planned, Function<String, List<Operation>> onRefusal) {
-        FleetTally votes = vote(planned, onRefusal);
+    DeliveryStatus run(PlannedWrites planned, FleetTally votes) {
         DeliveryStatus status = votes.countAgreed() == 0 ? publishUnchecked(planned, votes) : publish(planned, votes);
         return status.afterVote(votes.countAgreed());
-    }
-
-    /** Holds the vote, and fails if the instances refuse the write. */
-    FleetTally vote(PlannedWrites planned, Function<String, List<Operation>> onRefusal) {
-        WriteVerdict vote = poll.vote(view.revision());
-        if (vote.kind() == WriteVerdict.Kind.REFUSE) {
-            String reason = vote.tally().findObjection().map(this::explain).orElse(vote.reason());
-            throw refuse(planned, reason, onRefusal.apply(reason));
-        }
-        RequestWarnings.addDeliveryNote(vote.reason());
-        return vote.tally();
     }
 
     private DeliveryStatus publishUnchecked(PlannedWrites planned, FleetTally votes) {
@@ -94,7 +83,7 @@ final class CheckedWrite {
         poll.published(revision, 0);
         FleetTally reports = poll.awaitVerdict().tally();
         if (votes.countAll() > 0) return succeed(Outcome.UNCHECKED, reports, "", revision);
-        end(Outcome.UNCHECKED, "no instance was asked");
+        parts.end(Outcome.UNCHECKED, plan, "no instance was asked");
         return DeliveryStatus.NO_VOTERS.at(revision);
     }
 
@@ -116,27 +105,6 @@ final class CheckedWrite {
         return RequestMemory.runShared(() -> awaitOutcome(steps, revision));
     }
 
-    private String explain(String objection) {
-        return addSentences(objection, order.plan().describeTunedKeys());
-    }
-
-    private String advise(String reason, boolean rolledBack) {
-        return addSentences(reason, ObjectionAdvice.describe(poll.awaitRemaining(), rolledBack, order.plan()));
-    }
-
-    private static String addSentences(String text, String more) {
-        return more.isEmpty() ? text : text + (text.endsWith(".") ? " " : ". ") + more;
-    }
-
-    /** The audit record has the conditions of the write, so a vote on an outdated plan is repeated instead. */
-    private AttuneException refuse(PlannedWrites planned, String reason, List<Operation> notes) {
-        List<Operation> records = new ArrayList<>(notes);
-        records.addAll(parts.audit.recordTargets(plan.author(), "file.refused", listFiles(), reason));
-        view.commit(planned.conditions(), WriteRecords.attachRefused(records, order, planned));
-        end(Outcome.REFUSED, reason);
-        return new AttuneException(ErrorCode.FAILED_PRECONDITION, "Nothing was published: " + advise(reason, false));
-    }
-
     private DeliveryStatus awaitOutcome(OpenWrites.Steps steps, long revision) {
         WriteVerdict verdict = poll.awaitVerdict();
         while (verdict.kind() == WriteVerdict.Kind.HAND_OVER && !parts.handovers.tryAcquire())
@@ -148,7 +116,7 @@ final class CheckedWrite {
             if (verdict.kind() == WriteVerdict.Kind.HAND_OVER) parts.handovers.release();
         }
         if (rollout != 0) {
-            end(Outcome.HANDED_OVER, "rollout " + rollout);
+            parts.end(Outcome.HANDED_OVER, plan, "rollout " + rollout);
             RolloutId id = new RolloutId(plan.environment(), rollout);
             // Restarts take long, and the writer should see their progress.
             if (verdict.tally().has(Response.State.RESTART_NEEDED)) return parts.rollouts.toOpen(id, revision);
@@ -158,9 +126,11 @@ final class CheckedWrite {
         }
         if (verdict.kind() == WriteVerdict.Kind.RELEASE)
             return succeed(Outcome.APPLIED, verdict.tally(), verdict.reason(), revision);
-        end(Outcome.ROLLED_BACK, verdict.reason());
+        parts.end(Outcome.ROLLED_BACK, plan, verdict.reason());
         throw new AttuneException(
-                ErrorCode.FAILED_PRECONDITION, "The release was rolled back: " + advise(verdict.reason(), true));
+                ErrorCode.FAILED_PRECONDITION,
+                "The release was rolled back: "
+                        + ObjectionAdvice.append(verdict.reason(), poll.awaitRemaining(), true, order.plan()));
     }
 
     /** Stores a verdict. Returns the rollout that has taken the write over, possibly before the verdict; 0 if the write has ended. */
@@ -190,17 +160,8 @@ final class CheckedWrite {
         reports.describeAbstentions().ifPresent(RequestWarnings::addDeliveryNote);
         RolloutReasons.describeOutvoted(reports).ifPresent(RequestWarnings::addDeliveryNote);
         RequestWarnings.addDeliveryNote(warning);
-        end(outcome, RolloutReasons.join(status.summary(), warning));
+        parts.end(outcome, plan, RolloutReasons.join(status.summary(), warning));
         return status;
-    }
-
-    private void end(Outcome outcome, String reason) {
-        parts.metrics.count(outcome);
-        RolloutLog.logWrite(outcome.name().toLowerCase(Locale.ROOT).replace('_', '-'), plan, reason);
-    }
-
-    private List<String> listFiles() {
-        return plan.files().stream().map(each -> each.file().toString()).toList();
     }
 
     /** Any other code would say that nothing was applied. */

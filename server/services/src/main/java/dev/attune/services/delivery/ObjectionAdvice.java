@@ -8,11 +8,19 @@ final class ObjectionAdvice {
     private ObjectionAdvice() {}
 
     /**
-     * Returns the sentences that follow the objection; empty if no instance agreed.
+     * Returns an objection with the advice, if an instance agreed.
      *
      * @param rolledBack whether the responses are reports instead of votes
      */
-    static String describe(FleetTally responses, boolean rolledBack, ReleaseGate.AdmittedPlan plan) {
+    static String append(String objection, FleetTally responses, boolean rolledBack, ReleaseGate.AdmittedPlan plan) {
+        return join(objection, describe(responses, rolledBack, plan));
+    }
+
+    static String join(String text, String sentences) {
+        return sentences.isEmpty() ? text : text + (text.endsWith(".") ? " " : ". ") + sentences;
+    }
+
+    private static String describe(FleetTally responses, boolean rolledBack, ReleaseGate.AdmittedPlan plan) {
         if (responses.countAgreed() == 0 || responses.findObjection().isEmpty()) return "";
         String count = responses.countAgreed() + " of " + responses.countAll()
                 + (rolledBack ? " applied it." : " accepted it.");

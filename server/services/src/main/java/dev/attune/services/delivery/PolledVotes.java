@@ -5,12 +5,15 @@ import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.InstanceSummary;
 import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.MemoryPool;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.write.WriteDecision;
 import dev.attune.rollout.write.WriteTimeouts;
+import dev.attune.rollout.write.WriteVerdict;
 import dev.attune.services.concurrent.CallerDeadline;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.concurrent.WaitingWrites;
@@ -19,14 +22,18 @@ import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.InstanceDelivery.Order;
 import dev.attune.services.pipeline.PlannedWrites;
+import dev.attune.services.pipeline.WriteRecords;
 import dev.attune.services.subscribe.ProposedWrite;
 import dev.attune.services.votes.LocalVoters;
 import dev.attune.services.votes.Poll;
 import dev.attune.services.votes.VotePeers;
 import dev.attune.services.votes.VoterCensus;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Collects the votes of the instances on all nodes, with one {@link Poll} for each write. Thread-safe; blocks. */
@@ -62,17 +69,7 @@ record PolledVotes(
     public DryRunResult runDry(InstanceScope scope, ProposedWrite proposal, long revision) {
         memory.requireRoom(proposal.measure());
         return waiting.run(false, () -> {
-            try (Poll poll = new Poll(
-                    local,
-                    peers,
-                    scope,
-                    proposal,
-                    RestartScope.NONE,
-                    now -> new WriteDecision(
-                            WriteTimeouts.DRY_RUN,
-                            new HashSet<>(),
-                            new FileReaders(parts.store(), proposal.listFiles())::includes,
-                            now))) {
+            try (Poll poll = open(scope, proposal, RestartScope.NONE, WriteTimeouts.DRY_RUN, new HashSet<>())) {
                 return new DryRunResult(poll.voteOnDryRun(revision).tally(), poll.listForecasts());
             }
         });
@@ -80,15 +77,23 @@ record PolledVotes(
 
     @Override
     public FleetTally vote(Ballot ballot, PlannedWrites writes, Function<String, List<Operation>> onRefusal) {
-        return waiting.run(false, () -> check(ballot, write -> write.vote(writes, onRefusal)));
+        return waiting.run(false, () -> vote(ballot, writes, onRefusal, (poll, votes) -> votes));
     }
 
     @Override
     public DeliveryStatus deliver(Ballot ballot, PlannedWrites writes, Function<String, List<Operation>> onRefusal) {
-        return waiting.run(ballot.order().isUrgent(), () -> check(ballot, write -> write.run(writes, onRefusal)));
+        return waiting.run(
+                ballot.order().isUrgent(),
+                () -> vote(ballot, writes, onRefusal, (poll, votes) -> new CheckedWrite(
+                                parts, ballot.view(), ballot.order(), ballot.plan(), poll)
+                        .run(writes, votes)));
     }
 
-    private <T> T check(Ballot ballot, Function<CheckedWrite, T> run) {
+    private <T> T vote(
+            Ballot ballot,
+            PlannedWrites writes,
+            Function<String, List<Operation>> onRefusal,
+            BiFunction<Poll, FleetTally, T> onAcceptance) {
         StoreView view = ballot.view();
         Order order = ballot.order();
         ProposedWrite proposal = ballot.proposal();
@@ -97,21 +102,56 @@ record PolledVotes(
         if (!order.isUrgent())
             waiting.claim(CheckedDelivery.listFiles(order.plan()), done)
                     .ifPresent(earlier -> WriteTurns.awaitLocal(view, earlier));
-        try (Poll poll = new Poll(
-                local,
-                peers,
+        try (Poll poll = open(
                 ballot.scope(),
                 proposal,
                 ballot.plan().restarts().scope(),
-                now -> new WriteDecision(
-                        chooseTimeouts(order, ballot.plan()),
-                        view.seenApplications(),
-                        new FileReaders(parts.store(), proposal.listFiles())::includes,
-                        now))) {
-            return run.apply(new CheckedWrite(parts, view, order, ballot.plan(), poll));
+                chooseTimeouts(order, ballot.plan()),
+                view.seenApplications())) {
+            WriteVerdict vote = poll.vote(view.revision());
+            if (vote.kind() == WriteVerdict.Kind.REFUSE) {
+                String reason = vote.tally()
+                        .findObjection()
+                        .map(each -> ObjectionAdvice.join(each, order.plan().describeTunedKeys()))
+                        .orElse(vote.reason());
+                recordRefusal(ballot, writes, reason, onRefusal.apply(reason));
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION,
+                        "Nothing was published: "
+                                + ObjectionAdvice.append(reason, poll.awaitRemaining(), false, order.plan()));
+            }
+            RequestWarnings.addDeliveryNote(vote.reason());
+            return onAcceptance.apply(poll, vote.tally());
         } finally {
             done.complete(true);
         }
+    }
+
+    private Poll open(
+            InstanceScope scope,
+            ProposedWrite proposal,
+            RestartScope restarts,
+            WriteTimeouts timeouts,
+            Set<String> seen) {
+        FileReaders readers = new FileReaders(parts.store(), proposal.listFiles());
+        return new Poll(
+                local,
+                peers,
+                scope,
+                proposal,
+                restarts,
+                now -> new WriteDecision(timeouts, seen, readers::includes, now));
+    }
+
+    /** The audit record has the conditions of the write, so a vote on an outdated plan is repeated instead. */
+    private void recordRefusal(Ballot ballot, PlannedWrites writes, String reason, List<Operation> notes) {
+        RolloutPlan plan = ballot.plan();
+        List<String> files =
+                plan.files().stream().map(each -> each.file().toString()).toList();
+        List<Operation> records = new ArrayList<>(notes);
+        records.addAll(parts.audit().recordTargets(plan.author(), "file.refused", files, reason));
+        ballot.view().commit(writes.conditions(), WriteRecords.attachRefused(records, ballot.order(), writes));
+        parts.end(DeliveryMetrics.Outcome.REFUSED, plan, reason);
     }
 
     /** One hung instance may take half of the caller's time. Instances that a canary rule has frozen must not keep it in place. */

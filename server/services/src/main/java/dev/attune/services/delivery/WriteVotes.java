@@ -38,9 +38,9 @@ interface WriteVotes {
 
     DryRunResult runDry(InstanceScope scope, ProposedWrite proposal, long revision);
 
-    /** See {@link CheckedWrite#vote}. */
+    /** Holds the vote, and fails if the instances refuse the write. */
     FleetTally vote(Ballot ballot, PlannedWrites writes, Function<String, List<Operation>> onRefusal);
 
-    /** See {@link CheckedWrite#run}. */
+    /** Holds the vote, and then publishes the write with a {@link CheckedWrite}. */
     DeliveryStatus deliver(Ballot ballot, PlannedWrites writes, Function<String, List<Operation>> onRefusal);
 }

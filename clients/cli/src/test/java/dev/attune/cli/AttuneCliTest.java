@@ -660,7 +660,7 @@ final class AttuneCliTest {
                 exchange.getRequestHeaders().forEach((name, values) -> headers.put(name, values.get(0)));
                 String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
                 String call = exchange.getRequestMethod() + " " + exchange.getRequestURI();
-                if (call.matches("GET /api/v1/envs(/[^/]+/apps/[^/]+)?") && !recordsNameLookups) {
+                if (call.matches("GET /api/v1/envs(/[^/]+(/apps/[^/]+)?)?") && !recordsNameLookups) {
                     reply(exchange, 200, "{}");
                 } else {
                     seen.add(new Seen(call, body, headers));

@@ -11,7 +11,11 @@ public final class RequestIdentity {
 
     /** Returns a digest that all attempts of the request have in common; empty in a background task. */
     public static Optional<String> find() {
-        return Optional.ofNullable(CURRENT.get()).map(Request::identify);
+        return findRequest().map(Request::identify);
+    }
+
+    static Optional<Request> findRequest() {
+        return Optional.ofNullable(CURRENT.get());
     }
 
     static <T> T runAs(Request request, Supplier<T> step) {

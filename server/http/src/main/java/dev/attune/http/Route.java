@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * One operation of the API. Every route must declare a permission.
@@ -116,6 +117,16 @@ public record Route(
     /** Returns a copy with another handler. */
     public Route handledBy(RouteHandler other) {
         return new Route(method, path, permission, operationId, summary, query, verbs, bodyBytesMax, other, contract);
+    }
+
+    /** Returns a copy whose handler runs only after a blocking check, which throws to refuse the request. */
+    public Route precededBy(Consumer<Request> check) {
+        Route checked = handledBy(request -> request.onWorker(() -> {
+                    check.accept(request);
+                    return request;
+                })
+                .thenCompose(handler::handle));
+        return handler instanceof HeavyHandler ? checked.heavy() : checked;
     }
 
     /** Makes every request wait for a permit, as a heavy one. This is for a handler whose result can be much larger than the stored data that it reads. */

@@ -47,6 +47,13 @@ public final class RouteTable {
         return this;
     }
 
+    /** Replaces the route that has the same operation id. */
+    public void replace(Route route) {
+        byOperationId.replace(route.operationId(), route);
+        entries.replaceAll(
+                each -> each.route.operationId().equals(route.operationId()) ? new Entry(each.template, route) : each);
+    }
+
     public RouteTable webSocket(WebSocketRoute route) {
         if (webSockets.putIfAbsent(route.path(), route) != null)
             throw new IllegalArgumentException("webSocket: " + route.path() + " twice");

@@ -1,6 +1,8 @@
 package dev.attune.http;
 
 import dev.attune.access.Principal;
+import dev.attune.api.warnings.CodedWarning;
+import dev.attune.harness.rest.RestClient;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -36,7 +38,14 @@ public final class DirectCaller implements AutoCloseable {
         if (!route.query().keySet().containsAll(query.keySet()))
             throw new IllegalStateException("unknown parameter: " + uri);
         Request request = new Request(
-                caller, target, query, name -> Optional.empty(), Bytes.wrap(body), "127.0.0.1", memory, workers);
+                caller,
+                target,
+                query,
+                name -> Optional.of(RestClient.SET_UP_WARNINGS).filter(any -> name.equals(CodedWarning.ACCEPT_HEADER)),
+                Bytes.wrap(body),
+                "127.0.0.1",
+                memory,
+                workers);
         try {
             return toResult(request.addWarnings(route.handler().handle(request).join()));
         } catch (CompletionException e) {

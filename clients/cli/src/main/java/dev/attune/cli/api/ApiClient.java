@@ -36,6 +36,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -67,6 +69,7 @@ public final class ApiClient {
 
     private long calls;
     private int endpoint;
+    private final Set<String> acceptedCodes = new TreeSet<>();
     private String delivery = "";
     private OptionalLong votes = OptionalLong.empty();
     private OptionalLong write = OptionalLong.empty();
@@ -117,6 +120,12 @@ public final class ApiClient {
     /** Makes this client pass on the coded warnings of all responses. */
     public ApiClient reportWarningsTo(Consumer<CodedWarning> receiver) {
         warnings = receiver;
+        return this;
+    }
+
+    /** Makes this client tell the node that the accidents with these codes are intended. It leaves out a code with a key. */
+    public ApiClient accepting(List<String> codes) {
+        codes.stream().filter(each -> each.matches("[a-z-]+")).forEach(acceptedCodes::add);
         return this;
     }
 
@@ -387,6 +396,7 @@ public final class ApiClient {
                 .method(request.method(), body);
         request.headers().forEach(builder::header);
         if (requestId != null) builder.header("Attune-Request-Id", requestId);
+        if (!acceptedCodes.isEmpty()) builder.header(CodedWarning.ACCEPT_HEADER, String.join(",", acceptedCodes));
         boolean slow =
                 request.path().isBulk() || (requestId != null && request.path().isVotedOn());
         if (!request.streaming()) builder.timeout(connection.timeout().multipliedBy(slow ? BULK_TIMEOUT_FACTOR : 1));

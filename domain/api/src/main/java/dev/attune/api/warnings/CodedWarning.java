@@ -10,6 +10,9 @@ public record CodedWarning(String code, String message) {
     /** The response header with a JSON array of warnings. */
     public static final String HEADER = "Attune-Coded-Warnings";
 
+    /** The request header with the codes of the accidents that the sender intends, separated by commas. */
+    public static final String ACCEPT_HEADER = "Attune-Accept-Warning";
+
     /** Returns this warning with its file before the message. */
     public CodedWarning about(String path) {
         return new CodedWarning(code, path + ": " + message);

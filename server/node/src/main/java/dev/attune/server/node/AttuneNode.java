@@ -56,6 +56,7 @@ import dev.attune.services.concurrent.Futures;
 import dev.attune.services.delivery.CheckedDelivery;
 import dev.attune.services.facade.ClusterView;
 import dev.attune.services.facade.Services;
+import dev.attune.services.files.KnownEnvironmentRoutes;
 import dev.attune.services.history.HistoryCompactor;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.Instances;
@@ -428,6 +429,7 @@ public final class AttuneNode implements AutoCloseable {
                         core::findClientRefusal,
                         caller -> streams.isOver(caller, clock.millis()),
                         problems.outdatedClients()));
+        KnownEnvironmentRoutes.guard(table, new KeyspaceClient(core.keyspace()));
         manual.mount(table);
         ServiceLoader.load(Routes.class, Routes.class.getClassLoader()).forEach(each -> each.mount(table));
         SettingsService settings = new SettingsService(new KeyspaceClient(core.keyspace()), audit);

@@ -157,7 +157,7 @@ final class ServiceWiring {
         ChangeService changes = new ChangeService(reads, fileServices.pipeline(), rollouts.service(), audit, clock);
         new ChangeRoutes(changes).mount(table);
         new TimeRollbackRoutes(new TimeRollbackService(reads, fileServices.pipeline(), changes, audit)).mount(table);
-        new DraftRoutes(new DraftService(files)).mount(table);
+        new DraftRoutes(new DraftService(reads, files)).mount(table);
         new PromotionRoutes(new PromotionService(
                         reads, fileServices, settings, changes, secrets, audit, rollouts.service()))
                 .mount(table);

@@ -45,7 +45,7 @@ public final class ImportGraph {
         return applications.computeIfAbsent(application, name -> readFiles(view, environment, name));
     }
 
-    static Map<Coordinate, Pointer> readFiles(StoreView view, String environment, String application) {
+    public static Map<Coordinate, Pointer> readFiles(StoreView view, String environment, String application) {
         Map<Coordinate, Pointer> files = new LinkedHashMap<>();
         for (KeyValue each : view.range(FileKeys.pointers(environment, application)))
             files.put(FileKeys.parse(each.key()).file(), Pointer.decode(each).withoutAudiences());

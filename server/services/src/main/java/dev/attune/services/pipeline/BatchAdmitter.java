@@ -61,17 +61,34 @@ final class BatchAdmitter {
 
     /** @param ended the rollouts that the write ends. It is planned as if they had ended */
     ReleaseGate.AdmittedPlan admit(StoreView view, Batch batch, Set<Long> ended, VersionMerger.Mode mode) {
-        return gate.admit(plan(view, batch, ended, mode).requireValid());
+        return gate.admit(plan(view, batch, ended, mode, isFromAuthor(batch)).requireValid());
+    }
+
+    /** Admits a content that its author is still editing, and need not mean yet. */
+    ReleaseGate.AdmittedPlan admitPreview(StoreView view, Batch batch) {
+        return gate.admit(
+                plan(view, batch, Set.of(), VersionMerger.Mode.ORDINARY, false).requireValid());
+    }
+
+    /** Admits the contents of a draft, whose metadata has no permissions. */
+    ReleaseGate.AdmittedPlan admitDraft(StoreView view, Batch batch) {
+        return gate.admit(
+                plan(view, batch, Set.of(), VersionMerger.Mode.ORDINARY, true).requireValid());
+    }
+
+    private static boolean isFromAuthor(Batch batch) {
+        return batch.metadata().permissions() != null;
     }
 
     /** Admits the valid edits of an ordinary write. The plan has the reasons of the others. */
     ReleaseGate.AdmittedPlan admitValidEdits(StoreView view, Batch batch) {
-        return gate.admit(plan(view, batch, Set.of(), VersionMerger.Mode.ORDINARY));
+        return gate.admit(plan(view, batch, Set.of(), VersionMerger.Mode.ORDINARY, isFromAuthor(batch)));
     }
 
-    private Plan plan(StoreView view, Batch batch, Set<Long> ended, VersionMerger.Mode mode) {
+    private Plan plan(StoreView view, Batch batch, Set<Long> ended, VersionMerger.Mode mode, boolean refusesAccidents) {
         BatchPlanner planner = createPlanner(batch);
         Plan plan = planner.plan(view, settingsCache, ended);
+        if (refusesAccidents) plan = AccidentCheck.run(plan);
         checks.runBeforeCommit(view, plan);
         return new VersionMerger(merging, plan, planner.pending(), ended, mode).merge();
     }

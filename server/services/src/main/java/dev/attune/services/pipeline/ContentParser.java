@@ -76,10 +76,12 @@ final class ContentParser {
         StoredRelease current = snapshot.readRelease(snapshot.present().stable());
         Document edited = Document.stored(
                 snapshot.file().file(), snapshot.format(), current.release().text(), NodeLimits.parsing());
-        for (KeyEdit each : keys)
+        for (KeyEdit each : keys) {
+            edited = InheritedLists.copyInto(snapshot, edited, each);
             edited = options.plaintext()
                     ? KeyEdits.apply(edited, SecretMarks.respell(edited, each))
                     : SecretMarks.applyKeepingSecret(edited, each);
+        }
         return encryptNext(snapshot, List.of(current), edited.bytes(), options);
     }
 

@@ -41,7 +41,7 @@ public final class DryRuns {
     /** Returns the writes of a draft, which are never committed. No lock refuses a draft, whose release may be later or urgent. */
     public PlannedWrites checkDraft(Batch batch) {
         return transactions.run(view -> {
-            ReleaseGate.AdmittedPlan plan = admitter.admit(view, batch);
+            ReleaseGate.AdmittedPlan plan = admitter.admitDraft(view, batch);
             return plan.listLocks().isEmpty() ? plan.toWrites() : plan.toWrites(ReleaseMetadata.WAITING);
         });
     }
@@ -114,7 +114,7 @@ public final class DryRuns {
         return transactions.run(view -> {
             ContentPreview preview = new ContentPreview(admitter.read(view, file), base);
             try {
-                ReleaseGate.AdmittedPlan plan = admitter.admit(view, batch);
+                ReleaseGate.AdmittedPlan plan = admitter.admitPreview(view, batch);
                 return preview.describe(plan.unwrap().files().get(0), plan.findPolicy());
             } catch (AttuneException e) {
                 return preview.describeRefusal(e);

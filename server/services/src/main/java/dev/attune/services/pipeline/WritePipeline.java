@@ -289,7 +289,8 @@ public final class WritePipeline {
 
     /** Returns the writes of a batch on the newest state, for a caller that does not retry. */
     public PlannedWrites prepare(Batch batch) {
-        return transactions.run(view -> admit(view, batch).toWrites());
+        return transactions.run(
+                view -> awaitTurn(view, admitter.admitDraft(view, batch)).toWrites());
     }
 
     /** Works like {@link #prepare}, but waits for no other write. The writes also end the rollouts that the batch overlaps. */

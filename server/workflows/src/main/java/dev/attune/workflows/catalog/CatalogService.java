@@ -18,6 +18,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.files.CatalogEntry;
 import dev.attune.services.files.CatalogReader;
+import dev.attune.services.files.EnvironmentNames;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -64,7 +65,10 @@ public final class CatalogService {
             throw FileRequests.invalid("strict: given for an application (expected: only for an environment)");
         Bytes key = CatalogEntry.key(environment, application);
         if (!application.isEmpty()) catalog.require(environment, "", NOW);
-        new Transactions(store).run(view -> new ReusedNames(view, audit.millis()).check(environment, application));
+        new Transactions(store).run(view -> {
+            EnvironmentNames.checkCreation(view, environment);
+            return new ReusedNames(view, audit.millis()).check(environment, application);
+        });
         Optional<KeyValue> stored = store.one(key, NOW);
         CatalogEntry old = CatalogEntry.decode(stored.orElse(null));
         CatalogEntry entry = FileRequests.checked(() -> new CatalogEntry(

@@ -27,10 +27,14 @@ import dev.attune.model.text.TextFile;
 import dev.attune.services.files.FileJson;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
+import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.FileView;
 import dev.attune.services.files.KeyEditRequests;
+import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.pipeline.InheritedLists;
 import dev.attune.services.secrets.Secrets;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,8 +47,10 @@ public final class DraftService {
     private static final FilePlanner LIMITS = new FilePlanner(FileService.TEXT_BYTES_MAX);
 
     private final FileService files;
+    private final Transactions transactions;
 
-    public DraftService(FileService files) {
+    public DraftService(KeyspaceClient store, FileService files) {
+        this.transactions = new Transactions(store);
         this.files = files;
     }
 
@@ -72,7 +78,7 @@ public final class DraftService {
                 content,
                 NodeLimits.parsing());
         for (KeyEdit each : edits) {
-            document = SecretMarks.applyKeepingSecret(document, each);
+            document = SecretMarks.applyKeepingSecret(copyInheritedList(caller, file, document, each), each);
             LIMITS.requireSize(document.bytes());
         }
         List<DraftResponse.Key> keys =
@@ -84,6 +90,13 @@ public final class DraftService {
                         TextFile.shown(document.bytes()),
                         FileJson.encodeUnlessUtf8(document.bytes()),
                         keys);
+    }
+
+    /** A caller who may only read the file must not learn the values of other files. */
+    private Document copyInheritedList(Principal caller, Coordinate file, Document content, KeyEdit edit) {
+        if (InheritedLists.findList(edit.key()).isEmpty() || !caller.rights().allows(Verb.EDIT, file)) return content;
+        return transactions.run(view -> InheritedLists.copyInto(
+                FileSnapshot.read(view, new FileSnapshot.SettingsCache(), file), content, edit));
     }
 
     /** Returns the keys in which a content differs from a release. Unlike a check, this needs no permission to edit. */

@@ -165,7 +165,7 @@ class ConfigurationIT {
                 new Terminal(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), print, print, false);
         String[] words = Stream.concat(Stream.of("--timeout", "120"), Stream.of(arguments))
                 .toArray(String[]::new);
-        exit = AttuneCli.run(words, terminal, environment, directory);
+        exit = AttuneCli.run(InProcessCli.acceptSetUp(words), terminal, environment, directory);
         return out.toString(StandardCharsets.UTF_8);
     }
 

@@ -50,6 +50,7 @@ final class NotificationsIT {
                     directory.resolve("url"),
                     "\ufeff" + receiver.origin() + "/url-token\r\n",
                     StandardCharsets.UTF_16LE);
+            cli.runOrFail("environment", "create", "prod");
             cli.runOrFail("notify", "allow", receiver.origin());
             String saved =
                     cli.runOrFail("notify", "set", "prod/hook", "--type", "webhook", "--url-file", url.toString());

@@ -63,7 +63,7 @@ final class OperatorRecoveryTest {
         Map<String, String> environment =
                 Map.of("ATTUNE_ENDPOINTS", "127.0.0.1:" + port, "ATTUNE_TOKEN", token, "HOME", directory.toString());
         int exit = AttuneCli.run(
-                line.split(" ", -1),
+                InProcessCli.acceptSetUp(line.split(" ", -1)),
                 new Terminal(InputStream.nullInputStream(), out, out, false),
                 environment,
                 directory);

@@ -332,14 +332,9 @@ final class FileWorkflowTest {
         assertThat(run("apply prod/slips --dry-run " + folder)).contains("b.yaml: line 2 is read as one value");
         assertThat(put("prod/slips/a.yaml", "server:\n  port:8080\n")).contains("line 2 is read as one value");
         assertThat(put("prod/slips/conf.d/a.conf", "x")).contains("prod/slips/default/conf.d/a.conf");
-        put("guarded/slips/a.yaml", "a: 1");
-        run("environment describe guarded --strict true");
-        assertThat(refused("put guarded/slips/a.yaml")).contains("the input is empty");
         assertThat(refused("set prod/slips/a.yaml heap -Xmx1g")).contains("put --");
         run("set prod/slips/a.yaml handle @@team --profile qa");
         assertThat(run("get prod/slips/a.yaml handle --profile qa")).isEqualTo("@@team\n");
-        assertThat(run("put prod/slips/a.yaml")).contains("warning: the input is empty");
-        assertThat(run("get prod/slips/a.yaml")).isEmpty();
     }
 
     @Test

@@ -34,6 +34,7 @@ final class OutboundProxyIT {
             CliProcess cli = cluster.cli();
             Path url = Files.writeString(directory.resolve("url"), "http://chat.invalid/hook");
 
+            cli.runOrFail("environment", "create", "prod");
             cli.runOrFail("notify", "allow", "http://chat.invalid");
             cli.runOrFail("notify", "set", "prod/hook", "--type", "webhook", "--url-file", url.toString());
             assertThat(cli.runOrFail("notify", "test", "prod/hook")).contains("delivered to http://chat.invalid");

@@ -148,7 +148,7 @@ final class InMemoryNode {
         new SettingsRoutes(settings, files.pipeline().rules()).mount(routes);
         SteppedRollouts.mountRoutes(parts, routes);
         new ChangeRoutes(changes).mount(routes);
-        new DraftRoutes(new DraftService(files.reader())).mount(routes);
+        new DraftRoutes(new DraftService(store, files.reader())).mount(routes);
         new TimeRollbackRoutes(new TimeRollbackService(store, files.pipeline(), changes, audit)).mount(routes);
         new UndoRoutes(new UndoService(store, files.pipeline(), changes, parts.rollouts(), audit, auditIndex))
                 .mount(routes);

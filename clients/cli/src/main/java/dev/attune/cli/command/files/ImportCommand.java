@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.attune.api.files.PublishResponse;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CreatesNames;
-import dev.attune.cli.command.support.EmptyPipeCheck;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
@@ -171,7 +170,7 @@ public final class ImportCommand extends BaseCommand implements CreatesNames {
         if (source.equals(PROCESS_ENVIRONMENT)) {
             return written(KeyValueSource.environment(context.environment(), prefix), file.file());
         }
-        byte[] bytes = EmptyPipeCheck.readContent(context, file.environment(), source);
+        byte[] bytes = InputReader.read(source, context.terminal(), context.workingDirectory());
         KeyValueSource from =
                 format != null ? format : KeyValueSource.ofName(source.equals("-") ? file.file() : source);
         String text = InputReader.text(bytes, source);

@@ -4,12 +4,12 @@ import dev.attune.api.files.PublishResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CreatesNames;
-import dev.attune.cli.command.support.EmptyPipeCheck;
 import dev.attune.cli.command.support.ExemptionOptions;
 import dev.attune.cli.command.support.ExposedReleaseOffer;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
+import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.command.support.IntendedOption;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.OverlayNote;
@@ -89,7 +89,7 @@ public final class PutCommand extends BaseCommand implements CreatesNames {
             throw new IllegalArgumentException("--text and -f cannot be used together");
         byte[] text = given != null
                 ? given.getBytes(StandardCharsets.UTF_8)
-                : EmptyPipeCheck.readContent(context, file.environment(), source == null ? "-" : source);
+                : InputReader.read(source == null ? "-" : source, context.terminal(), context.workingDirectory());
 
         byte[] content = secret
                 ? SecretMarks.markWholeFile(Bytes.wrap(text), format == Format.BINARY)

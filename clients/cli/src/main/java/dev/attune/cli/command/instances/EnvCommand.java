@@ -2,6 +2,7 @@ package dev.attune.cli.command.instances;
 
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.FileApi;
+import dev.attune.cli.command.support.StartsApplication;
 import dev.attune.cli.command.support.SubscriptionOptions;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.process.DotenvLine;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Parameters;
 
 /** The command {@code attune application variables}. */
 @Command(description = "Print the configuration of an application as environment variables.")
-public final class EnvCommand extends BaseCommand {
+public final class EnvCommand extends BaseCommand implements StartsApplication {
     @Parameters(paramLabel = "ENV/APP", description = "The application, for example prod/orders.")
     String place = "";
 

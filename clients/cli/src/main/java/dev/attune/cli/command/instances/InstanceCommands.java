@@ -46,6 +46,7 @@ public final class InstanceCommands {
         public Integer call() {
             if (restartRequired) return PendingRestarts.show(context, address);
             var response = InstancePager.readApplication(context, path(address, "instances"));
+            if (response.body().instances().isEmpty()) context.markNothingFound();
             context.answer(response, answer -> {
                 Table table = Table.of(
                         "INSTANCE",

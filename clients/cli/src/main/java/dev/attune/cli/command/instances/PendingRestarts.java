@@ -26,8 +26,10 @@ final class PendingRestarts {
                 .query("limit", 1000)
                 .query("effect", EFFECT)
                 .query("app", parts.length == 2 ? parts[1] : null);
+        var response = InstancePager.readAll(context, path);
+        if (response.body().instances().isEmpty()) context.markNothingFound();
         context.answer(
-                InstancePager.readAll(context, path),
+                response,
                 list -> list.instances().isEmpty()
                         ? "no instance reports that it needs a restart"
                         : context.show(table(list.instances())));

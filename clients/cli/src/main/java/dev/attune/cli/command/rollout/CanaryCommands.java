@@ -13,11 +13,11 @@ import dev.attune.cli.command.support.ChangeSubmitter;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.EmergencyOption;
-import dev.attune.cli.command.support.EmptyPipeCheck;
 import dev.attune.cli.command.support.EncodedContent;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
 import dev.attune.cli.command.support.FileArgument;
+import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.command.support.IntendedOption;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.StrategyOption;
@@ -162,10 +162,7 @@ public final class CanaryCommands {
         public Integer call() throws IOException {
             if (submit && strategy.word() != null) throw new IllegalArgumentException("--submit takes no --strategy");
             EncodedContent content = EncodedContent.of(
-                    source == null
-                            ? null
-                            : EmptyPipeCheck.readContent(
-                                    context, argument.file().environment(), source));
+                    source == null ? null : InputReader.read(source, context.terminal(), context.workingDirectory()));
             if (submit) {
                 var audience = new GrayRuleRequest(null, applications, addresses, labels, percent, position, null);
                 submit(

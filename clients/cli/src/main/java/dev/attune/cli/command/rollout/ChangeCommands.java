@@ -21,10 +21,10 @@ import dev.attune.cli.command.support.ChangeSubmitter;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.EmergencyOption;
-import dev.attune.cli.command.support.EmptyPipeCheck;
 import dev.attune.cli.command.support.FailedRelease;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
+import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.command.support.IntendedOption;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.PagedList;
@@ -185,7 +185,7 @@ public final class ChangeCommands {
             ChangeEdits editor = new ChangeEdits(client, plaintext);
             List<ChangeRequest.Edit> edits = new ArrayList<>();
             for (Map.Entry<String, String> put : puts.entrySet()) {
-                byte[] text = EmptyPipeCheck.readContent(context, environment, put.getValue());
+                byte[] text = InputReader.read(put.getValue(), context.terminal(), context.workingDirectory());
                 edits.add(editor.put(parseFile(put.getKey()), text));
             }
             ReleaseCommand.groupByFile(sets)

@@ -6,9 +6,9 @@ import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CreatesNames;
-import dev.attune.cli.command.support.EmptyPipeCheck;
 import dev.attune.cli.command.support.EncodedContent;
 import dev.attune.cli.command.support.FileAddress;
+import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.command.support.IntendedOption;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.OverlayNote;
@@ -91,7 +91,7 @@ public final class ReleaseCommand extends BaseCommand implements CreatesNames {
     private StartRolloutRequest body() throws IOException {
         List<StartRolloutRequest.Edit> files = new ArrayList<>();
         for (Map.Entry<String, String> put : puts.entrySet()) {
-            byte[] text = EmptyPipeCheck.readContent(context, environment, put.getValue());
+            byte[] text = InputReader.read(put.getValue(), context.terminal(), context.workingDirectory());
             files.add(toEdit(put.getKey(), text, null, null, null));
         }
         groupByFile(sets).forEach((address, keys) -> files.add(toEdit(address, null, keys, null, null)));

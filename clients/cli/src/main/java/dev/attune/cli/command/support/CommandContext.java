@@ -132,6 +132,7 @@ public final class CommandContext {
     public ApiClient client() {
         return clients.apply(connection(), message -> terminal().say(message))
                 .reportWarningsTo(warnings::add)
+                .accepting(options.acceptedWarnings)
                 .cancelledBy(cancellation);
     }
 

@@ -2,6 +2,8 @@ package dev.attune.cli.command.support;
 
 import dev.attune.cli.output.OutputFormat;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -43,6 +45,15 @@ public final class GlobalOptions {
             defaultValue = "10",
             description = "How long to wait for a response (default: ${DEFAULT-VALUE}).")
     int timeoutSeconds = 10;
+
+    @Option(
+            names = "--accept-warning",
+            scope = ScopeType.INHERIT,
+            paramLabel = "CODE[:KEY]",
+            split = ",",
+            description =
+                    "Go on despite a refusal or a warning with this code, as in empty-content, or for one key or prefix, as in key-not-read:mail. Repeatable.")
+    List<String> acceptedWarnings = new ArrayList<>();
 
     @Option(
             names = {"-o", "--output"},

@@ -1,5 +1,6 @@
 package dev.attune.cli.command.support;
 
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.model.AttuneException;
@@ -44,13 +45,45 @@ public final class NameAdvisor implements IExecutionStrategy {
         } catch (ExecutionException e) {
             if (!(e.getCause() instanceof AttuneException failure) || failure.code() != ErrorCode.NOT_FOUND) throw e;
             String message = String.valueOf(failure.getMessage()).replaceFirst("\\.?$", ". ");
+            if (message.contains("Did you mean")) throw e;
             String suggestion = suggest(addresses).orElseThrow(() -> e);
             throw new ExecutionException(
                     e.getCommandLine(), message, new AttuneException(failure.code(), message + suggestion, failure));
         }
         if (!missing.isEmpty()) reportCreated(missing);
-        else if (context.hasFoundNothing()) suggest(addresses).ifPresent(context.terminal()::say);
+        else if (context.hasFoundNothing()) explainEmptyResult(command, addresses);
         return exit;
+    }
+
+    /** Fails if the result is empty because its environment does not exist. */
+    private void explainEmptyResult(ParseResult command, List<List<String>> addresses) {
+        Optional<String> suggestion = suggest(addresses);
+        boolean mayBeNew = command.commandSpec().userObject() instanceof CreatesNames
+                || command.commandSpec().userObject() instanceof StartsApplication
+                || context.options().acceptedWarnings.contains(WarningCode.UNKNOWN_ENVIRONMENT.word());
+        Optional<String> unknown = mayBeNew ? Optional.empty() : findUnknownEnvironment(addresses);
+        if (unknown.isEmpty()) {
+            suggestion.ifPresent(context.terminal()::say);
+            return;
+        }
+        String message = "There is no environment " + unknown.get() + "."
+                + suggestion.map(text -> " " + text).orElse("");
+        throw new ExecutionException(
+                command.commandSpec().commandLine(), message, new AttuneException(ErrorCode.NOT_FOUND, message));
+    }
+
+    private Optional<String> findUnknownEnvironment(List<List<String>> addresses) {
+        if (addresses.isEmpty()) return Optional.empty();
+        try {
+            ApiClient client = context.client().withoutRetries();
+            return addresses.stream()
+                    .filter(address -> !exists(client, address.subList(0, 1)))
+                    .map(address -> address.get(0))
+                    .findFirst();
+        } catch (AttuneException | IllegalArgumentException e) {
+            // The caller may have permissions for only a part of the environment.
+            return Optional.empty();
+        }
     }
 
     private Optional<String> suggest(List<List<String>> addresses) {

@@ -7,17 +7,20 @@ import dev.attune.cli.output.ForecastText;
 import dev.attune.cli.output.SafeText;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that make a dry run fail on its warnings. */
 public final class WarningOption {
@@ -27,25 +30,24 @@ public final class WarningOption {
             description = "With --dry-run, exit with code 1 if there is a warning, or something was not checked.")
     boolean fails;
 
-    @Option(
-            names = "--accept-warning",
-            paramLabel = "CODE[:KEY]",
-            split = ",",
-            description =
-                    "Do not fail on warnings with this code, for example overridden, or on those of one key or prefix, as in key-not-read:mail. Repeatable.")
-    List<String> accepted = new ArrayList<>();
+    @Spec(Spec.Target.MIXEE)
+    @Nullable CommandSpec command;
 
-    /** Refuses the options in a real run, which they would not stop. */
+    private List<String> listAccepted() {
+        OptionSpec global = Objects.requireNonNull(command).findOption("--accept-warning");
+        return global == null ? List.of() : global.getValue();
+    }
+
+    /** Refuses the option in a real run, which it would not stop. */
     public void requireDryRun(boolean dryRun) {
         if (fails && !dryRun) throw new IllegalArgumentException("--fail-on-warning needs --dry-run");
-        if (!accepted.isEmpty() && !dryRun) throw new IllegalArgumentException("--accept-warning needs --dry-run");
-        accepted.forEach(AcceptedWarning::parse);
+        listAccepted().forEach(AcceptedWarning::parse);
     }
 
     /** Returns a test for the accepted warnings of a command. The vote is null if there was none. */
     public Predicate<CodedWarning> acceptedIn(@Nullable VoteResponse vote) {
         List<AcceptedWarning> all =
-                accepted.stream().map(AcceptedWarning::parse).toList();
+                listAccepted().stream().map(AcceptedWarning::parse).toList();
         Map<CodedWarning, String> keys = findKeys(vote);
         return warning -> all.stream().anyMatch(each -> each.covers(warning.code(), keys.getOrDefault(warning, "")));
     }
@@ -85,7 +87,7 @@ public final class WarningOption {
     /** An unknown code is not refused, because a newer node may send it. */
     private void reportUnknownCodes(CommandContext context, List<CodedWarning> seen) {
         Set<String> unknown = new TreeSet<>();
-        accepted.forEach(each -> unknown.add(AcceptedWarning.parse(each).code()));
+        listAccepted().forEach(each -> unknown.add(AcceptedWarning.parse(each).code()));
         for (WarningCode each : WarningCode.values()) unknown.remove(each.word());
         seen.forEach(each -> unknown.remove(each.code()));
         unknown.forEach(code -> context.warnings()

@@ -6,6 +6,7 @@ import dev.attune.api.catalog.CatalogInfo;
 import dev.attune.api.catalog.CatalogRequest;
 import dev.attune.api.files.FileList;
 import dev.attune.api.instances.InstanceList;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.apply.ApplyPlan;
@@ -27,6 +28,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,7 +47,8 @@ final class CatalogMover {
 
     CatalogMover(CommandContext context, CatalogName old) {
         this.context = context;
-        this.client = context.client();
+        // A new name is often a correction of the old one.
+        this.client = context.client().accepting(List.of(WarningCode.SIMILAR_NAME.word()));
         this.old = old;
     }
 

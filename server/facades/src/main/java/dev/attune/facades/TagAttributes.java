@@ -20,7 +20,6 @@ import java.util.function.UnaryOperator;
  */
 public record TagAttributes(String prefix) {
     private static final int TAG_LENGTH_MAX = 256;
-    private static final int ATTEMPTS_MAX = 16;
 
     /** Returns the attributes by name, as a mutable map. */
     public Map<String, String> read(FileSettings settings) {
@@ -61,19 +60,12 @@ public record TagAttributes(String prefix) {
         }
     }
 
-    /** Writes the settings of a file if {@code change} modifies their tags. Retries after a concurrent write. */
+    /** Writes the settings of a file if {@code change} modifies their tags.  */
     public static long update(
             SettingsService settings, Principal caller, Coordinate file, UnaryOperator<FileSettings> change) {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                Map<String, FileSettings> all = settings.filesStartingWith(caller, file, ReadLevel.LINEARIZABLE);
-                FileSettings stored = all.getOrDefault(file.file(), FileSettings.NONE);
-                FileSettings wanted = change.apply(stored);
-                if (Set.copyOf(wanted.tags()).equals(Set.copyOf(stored.tags()))) return 0;
-                return settings.put(caller, file.environment(), file.application(), file.file(), wanted);
-            } catch (AttuneException e) {
-                if (e.code() != ErrorCode.CONFLICT || attempt == ATTEMPTS_MAX) throw e;
-            }
-        }
+        Map<String, FileSettings> all = settings.filesStartingWith(caller, file, ReadLevel.LINEARIZABLE);
+        FileSettings stored = all.getOrDefault(file.file(), FileSettings.NONE);
+        if (Set.copyOf(change.apply(stored).tags()).equals(Set.copyOf(stored.tags()))) return 0;
+        return settings.update(caller, file, change).revision();
     }
 }

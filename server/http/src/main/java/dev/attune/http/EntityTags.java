@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The value of an {@code If-Match} or {@code If-None-Match} header (RFC 9110, 13.1).
@@ -63,21 +62,6 @@ public record EntityTags(boolean any, List<Tag> tags) {
         return any || tags.stream().anyMatch(each -> each.text().equals(current));
     }
 
-    /**
-     * Checks the preconditions of a write against the current ETag, which is a number.
-     *
-     * @param current 0 if the resource does not exist
-     */
-    public static void require(Request request, String what, long current) {
-        String tag = Long.toString(current);
-        Optional<EntityTags> wanted = request.ifMatch();
-        if (wanted.isPresent() && (current == 0 || !wanted.get().matchesStrongly(tag)))
-            throw failed("If-Match", what, current, "expected: " + wanted.get());
-        Optional<EntityTags> unwanted = request.ifNoneMatch();
-        if (unwanted.isPresent() && current != 0 && unwanted.get().matchesWeakly(tag))
-            throw failed("If-None-Match", what, current, "expected: not " + unwanted.get());
-    }
-
     /** Applies the preconditions of a read: returns the reply or a 304, or fails with {@code FAILED_PRECONDITION}. */
     static Reply condition(Request request, Reply reply) {
         Optional<String> header = reply.header("ETag");
@@ -92,18 +76,5 @@ public record EntityTags(boolean any, List<Tag> tags) {
                 .filter(each -> each.matchesWeakly(current))
                 .isPresent();
         return known ? reply.notModified() : reply;
-    }
-
-    private static AttuneException failed(String field, String what, long current, String expected) {
-        String now = current == 0 ? what + " does not exist" : what + " is \"" + current + "\" by now";
-        return new AttuneException(ErrorCode.FAILED_PRECONDITION, field + ": " + now + " (" + expected + ")");
-    }
-
-    @Override
-    public String toString() {
-        if (any) return "*";
-        return tags.stream()
-                .map(each -> (each.weak() ? "W/" : "") + '"' + each.text() + '"')
-                .collect(Collectors.joining(", "));
     }
 }

@@ -31,6 +31,8 @@ public final class Problems {
         if (cause instanceof WriteQueuedException queued)
             return reply(queued.code(), String.valueOf(queued.getMessage()))
                     .header(ApiHeader.QUEUED.fieldName(), "true");
+        if (cause instanceof Preconditions.FailedException failed)
+            return reply(412, failed.code(), String.valueOf(failed.getMessage()), next(failed.code()));
         if (cause instanceof AttuneException known) return reply(known.code(), String.valueOf(known.getMessage()));
         return reply(ErrorCode.INTERNAL, "The server failed; its log has the cause.");
     }

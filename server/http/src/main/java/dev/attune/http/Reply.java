@@ -93,6 +93,11 @@ public final class Reply {
         return header(REVISION_HEADER, Long.toString(revision));
     }
 
+    /** Returns a copy with the {@code ETag} header. */
+    public Reply tag(String tag) {
+        return header("ETag", '"' + tag + '"');
+    }
+
     /** Returns the response for a caller that already has this content. */
     Reply notModified() {
         List<Map.Entry<String, String>> kept = headers.stream()

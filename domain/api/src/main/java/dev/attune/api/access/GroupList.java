@@ -1,6 +1,7 @@
 package dev.attune.api.access;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,5 +9,9 @@ import org.jspecify.annotations.Nullable;
 public record GroupList(List<Entry> groups) {
     /** A group and its grants. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Entry(String name, @Nullable List<KeyGrantInfo> keys, List<GrantInfo> grants) {}
+    public record Entry(
+            String name,
+            @Nullable List<KeyGrantInfo> keys,
+            List<GrantInfo> grants,
+            @JsonPropertyDescription("For If-Match.") @Nullable String etag) {}
 }

@@ -1,6 +1,7 @@
 package dev.attune.api.access;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,4 +17,5 @@ public record TrustRuleInfo(
         Map<String, String> claims,
         @Nullable List<KeyGrantInfo> keys,
         List<GrantInfo> grants,
-        List<String> groups) {}
+        List<String> groups,
+        @JsonPropertyDescription("For If-Match.") @Nullable String etag) {}

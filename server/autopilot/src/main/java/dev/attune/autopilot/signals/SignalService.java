@@ -8,8 +8,10 @@ import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.keyspace.EditedValue;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
 import dev.attune.signals.expression.Expression;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -113,17 +115,22 @@ public final class SignalService {
         require(caller, Verb.READ, scope);
         return reads.async()
                 .one(SignalSettings.key(scope), ReadLevel.LINEARIZABLE)
-                .thenApply(found -> found.map(each -> SignalSettings.of(Json.tree(each.value())))
-                        .orElse(SignalSettings.NONE));
+                .thenApply(found -> found.map(each -> decode(each.value())).orElse(SignalSettings.NONE));
     }
 
     /** Replaces the metric settings and returns the revision. Blocks. The leader connects to any target they name. */
     public long put(Principal caller, SignalScope scope, SignalSettings settings) {
         require(caller, Verb.ADMIN, scope);
-        List<Operation> writes = List.of(
-                Operation.Put.of(SignalSettings.key(scope), Json.write(settings.json())),
-                audit.record(caller.name(), "signal.settings", scope.toString(), ""));
-        return reads.run(new Operation.Txn(List.of(), writes, List.of())).revision();
+        Bytes key = SignalSettings.key(scope);
+        return new Transactions(reads)
+                .run(view -> EditedValue.read(view, key, SignalService::decode, SignalSettings.NONE)
+                        .commit(
+                                Operation.Put.of(key, Json.write(settings.json())),
+                                audit.record(caller.name(), "signal.settings", scope.toString(), "")));
+    }
+
+    private static SignalSettings decode(Bytes stored) {
+        return SignalSettings.of(Json.tree(stored));
     }
 
     private static void require(Principal caller, Verb verb, SignalScope scope) {

@@ -6,12 +6,14 @@ import dev.attune.api.signals.SignalSettingsRequest;
 import dev.attune.api.signals.SignalSettingsResponse;
 import dev.attune.http.ApiHeader;
 import dev.attune.http.Json;
+import dev.attune.http.Preconditions;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.services.files.FileRequests;
+import dev.attune.services.keyspace.EditedValue;
 import java.util.concurrent.CompletableFuture;
 
 /** The REST routes for an application's metric settings. */
@@ -29,23 +31,25 @@ public final class SignalSettingsRoutes implements Routes {
         table.add(Route.getAsync(PATH, Permission.READ, "getSignalSettings", this::get)
                 .needs(Verb.READ)
                 .returns(200, SignalSettingsResponse.class)
+                .headers(ApiHeader.ETAG)
                 .summary("Which series are always kept, and where signals are fetched."));
-        table.add(Route.put(PATH, Permission.ADMIN, "putSignalSettings", this::put)
+        table.add(Preconditions.declareOn(Route.put(PATH, Permission.ADMIN, "putSignalSettings", this::put))
                 .needs(Verb.ADMIN)
                 .accepts(SignalSettingsRequest.class)
                 .returns(200, SignalSettingsResponse.class)
                 .headers(ApiHeader.REVISION)
+                .headers(ApiHeader.ETAG)
                 .summary("Replaces the metric settings of an application."));
     }
 
     private CompletableFuture<Reply> get(Request request) {
         return signals.settings(request.principal(), SignalRoutes.scope(request))
-                .thenApply(settings -> Reply.json(200, settings.json()));
+                .thenApply(settings -> Reply.json(200, settings.json()).tag(EditedValue.tagOf(settings)));
     }
 
     private Reply put(Request request) {
         SignalSettings settings = FileRequests.checked(() -> SignalSettings.parseRequest(Json.tree(request.body())));
         long revision = signals.put(request.principal(), SignalRoutes.scope(request), settings);
-        return Reply.json(200, settings.json()).revision(revision);
+        return Reply.json(200, settings.json()).tag(EditedValue.tagOf(settings)).revision(revision);
     }
 }

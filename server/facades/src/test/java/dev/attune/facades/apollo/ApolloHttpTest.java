@@ -51,8 +51,10 @@ final class ApolloHttpTest {
     }
 
     private void setPublic(String file, boolean shared) {
-        server.fileSettings.put(
-                RunningFacade.ADMIN, "prod", "platform", file, new FileSettings(shared, "", List.of(), ""));
+        server.fileSettings.update(
+                RunningFacade.ADMIN,
+                new Coordinate("prod", "platform", "default", file),
+                old -> new FileSettings(shared, "", List.of(), ""));
     }
 
     private CompletableFuture<HttpResponse<String>> poll(String namespace, long known) {
@@ -149,7 +151,8 @@ final class ApolloHttpTest {
     }
 
     private void requireApprovals(int count) {
-        server.fileSettings.put(RunningFacade.ADMIN, "prod", new EnvironmentSettings(count, List.of(), 0, 0));
+        server.fileSettings.updateEnvironment(
+                RunningFacade.ADMIN, "prod", old -> new EnvironmentSettings(count, List.of(), 0, 0));
     }
 
     @Test

@@ -171,7 +171,7 @@ final class DraftsTest {
 
     @Test
     void editOfAnApprovedChange_needsANewReview_unlessItHasNoEffect() {
-        settings.put(AUTHOR, "prod", new EnvironmentSettings(1, List.of(), 0, 0));
+        settings.updateEnvironment(AUTHOR, "prod", old -> new EnvironmentSettings(1, List.of(), 0, 0));
         String id = append("a=1\n").id();
         approve(id);
 

@@ -9,6 +9,7 @@ import dev.attune.facades.RunningFacade;
 import dev.attune.http.Json;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
 import dev.attune.services.keyspace.ReadLevel;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -312,12 +313,10 @@ final class NacosHttpTest {
         assertThat(nacos.call("GET", rules, "")).startsWith("404");
         CompletableFuture<HttpResponse<String>> parked = nacos.send("POST", LISTENER, listens("rules", ""), FORM);
 
-        nacos.fileSettings.put(
+        nacos.fileSettings.update(
                 RunningFacade.ADMIN,
-                "prod",
-                "orders",
-                "rules.json",
-                new FileSettings(false, "", List.of("nacos.dataId=rules"), ""));
+                new Coordinate("prod", "orders", "default", "rules.json"),
+                old -> new FileSettings(false, "", List.of("nacos.dataId=rules"), ""));
 
         assertThat(parked.get(60, TimeUnit.SECONDS).body()).isEqualTo("rules%02orders%01");
         assertThat(nacos.call("GET", rules, "")).isEqualTo("200 [1]");

@@ -74,12 +74,10 @@ final class NacosReleaseGateTest {
     }
 
     private void configure(Role role, String file, String schema, String... tags) {
-        nacos.fileSettings.put(
+        nacos.fileSettings.update(
                 new Principal("ada", Optional.of(role), "ada"),
-                "prod",
-                "orders",
-                file,
-                new FileSettings(false, "", List.of(tags), schema));
+                new Coordinate("prod", "orders", "default", file),
+                old -> new FileSettings(false, "", List.of(tags), schema));
     }
 
     @Test

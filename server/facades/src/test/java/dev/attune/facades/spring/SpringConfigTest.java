@@ -186,12 +186,10 @@ final class SpringConfigTest {
 
     @Test
     void sharedFileThatOneNameImports_doesNotOverrideAnotherName() throws Exception {
-        server.fileSettings.put(
+        server.fileSettings.update(
                 RunningFacade.ADMIN,
-                "prod",
-                "application",
-                "application-two.properties",
-                new FileSettings(true, "", List.of(), ""));
+                new Coordinate("prod", "application", "default", "application-two.properties"),
+                old -> new FileSettings(true, "", List.of(), ""));
         server.release("application", "application-two.properties", "a=shared\nb=shared");
         server.release("cart", "application-two.properties", "a=cart");
         server.release("redis", "application-two.properties", "attune.import=application/application-two.properties");

@@ -13,12 +13,15 @@ import dev.attune.api.audit.AuditVerification;
 import dev.attune.config.audit.AuditLink;
 import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.AuditSettings;
+import dev.attune.http.ApiHeader;
+import dev.attune.http.Preconditions;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.services.audit.AuditTrail;
+import dev.attune.services.keyspace.EditedValue;
 
 /** The audit records over HTTP, for administrators. */
 public final class AuditRoutes implements Routes {
@@ -45,10 +48,13 @@ public final class AuditRoutes implements Routes {
                 .summary("Checks the chain of hashes over every record."));
         table.add(Route.get("/api/v1/audit/settings", Permission.ADMIN, "getAuditSettings", this::settings)
                 .returns(200, AuditSettingsResponse.class)
+                .headers(ApiHeader.ETAG)
                 .summary("What is recorded besides what always is."));
-        table.add(Route.put("/api/v1/audit/settings", Permission.ADMIN, "putAuditSettings", this::putSettings)
+        table.add(Preconditions.declareOn(
+                        Route.put("/api/v1/audit/settings", Permission.ADMIN, "putAuditSettings", this::putSettings))
                 .accepts(AuditSettingsRequest.class)
                 .returns(200, AuditSettingsResponse.class)
+                .headers(ApiHeader.ETAG)
                 .summary("Changes the audit settings. Absent fields keep their values."));
     }
 
@@ -70,14 +76,17 @@ public final class AuditRoutes implements Routes {
     }
 
     private Reply settings(Request request) {
-        AuditSettings now = trail.settings(request.principal());
-        return Reply.json(200, new AuditSettingsResponse(now.keys(), now.keepRecords(), now.secretReads()));
+        return toReply(trail.settings(request.principal()));
+    }
+
+    private static Reply toReply(AuditSettings now) {
+        return Reply.json(200, new AuditSettingsResponse(now.keys(), now.keepRecords(), now.secretReads()))
+                .tag(EditedValue.tagOf(now));
     }
 
     private Reply putSettings(Request request) {
         AuditSettingsRequest wanted = request.json(AuditSettingsRequest.class);
-        trail.put(request.principal(), merge(trail.settings(request.principal()), wanted));
-        return settings(request);
+        return toReply(trail.update(request.principal(), now -> merge(now, wanted)));
     }
 
     private static AuditSettings merge(AuditSettings now, AuditSettingsRequest wanted) {

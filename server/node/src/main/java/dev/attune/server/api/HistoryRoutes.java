@@ -6,6 +6,8 @@ import dev.attune.access.Permission;
 import dev.attune.api.cluster.HistorySettingsRequest;
 import dev.attune.api.cluster.HistorySettingsResponse;
 import dev.attune.api.kv.CompactResponse;
+import dev.attune.http.ApiHeader;
+import dev.attune.http.Preconditions;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -13,6 +15,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.services.history.HistoryCompactor;
 import dev.attune.services.history.HistorySettings;
+import dev.attune.services.keyspace.EditedValue;
 
 /** The routes for history retention and immediate compaction. */
 public final class HistoryRoutes implements Routes {
@@ -26,10 +29,13 @@ public final class HistoryRoutes implements Routes {
     public void mount(RouteTable table) {
         table.add(Route.get("/api/v1/cluster/history", Permission.ADMIN, "getHistorySettings", this::settings)
                 .returns(200, HistorySettingsResponse.class)
+                .headers(ApiHeader.ETAG)
                 .summary("For how long, and for how many revisions, earlier values of keys are kept"));
-        table.add(Route.put("/api/v1/cluster/history", Permission.ADMIN, "putHistorySettings", this::put)
+        table.add(Preconditions.declareOn(
+                        Route.put("/api/v1/cluster/history", Permission.ADMIN, "putHistorySettings", this::put))
                 .accepts(HistorySettingsRequest.class)
                 .returns(200, HistorySettingsResponse.class)
+                .headers(ApiHeader.ETAG)
                 .summary("Changes these limits. Absent fields keep their values."));
         table.add(Route.post("/api/v1/cluster/compact", Permission.ADMIN, "clusterCompact", this::compact)
                 .returns(200, CompactResponse.class)
@@ -37,19 +43,21 @@ public final class HistoryRoutes implements Routes {
     }
 
     private Reply settings(Request request) {
-        HistorySettings now = history.settings(request.principal());
-        return Reply.json(200, new HistorySettingsResponse(now.keepMinutes(), now.keepRevisions()));
+        return toReply(history.settings(request.principal()));
+    }
+
+    private static Reply toReply(HistorySettings now) {
+        return Reply.json(200, new HistorySettingsResponse(now.keepMinutes(), now.keepRevisions()))
+                .tag(EditedValue.tagOf(now));
     }
 
     private Reply put(Request request) {
         HistorySettingsRequest wanted = request.json(HistorySettingsRequest.class);
-        HistorySettings now = history.settings(request.principal());
-        history.put(
+        return toReply(history.update(
                 request.principal(),
-                new HistorySettings(
+                now -> new HistorySettings(
                         requireNonNullElse(wanted.keepMinutes(), now.keepMinutes()),
-                        requireNonNullElse(wanted.keepRevisions(), now.keepRevisions())));
-        return settings(request);
+                        requireNonNullElse(wanted.keepRevisions(), now.keepRevisions()))));
     }
 
     private Reply compact(Request request) {

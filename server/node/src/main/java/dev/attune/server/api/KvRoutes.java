@@ -12,6 +12,7 @@ import dev.attune.api.kv.TxnResponse;
 import dev.attune.http.ApiHeader;
 import dev.attune.http.EntityTags;
 import dev.attune.http.Json;
+import dev.attune.http.Preconditions;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.RequestIdHeader;
@@ -154,7 +155,7 @@ public final class KvRoutes implements Routes {
         return keys.read(request.principal(), range, ReadLevel.LINEARIZABLE).thenCompose(done -> {
             List<KeyValue> found = rangeOf(done).keyValues();
             long current = found.isEmpty() ? 0 : found.get(0).modRevision();
-            EntityTags.require(request, "the key", current);
+            Preconditions.require(request, current == 0 ? null : Long.toString(current));
             return guarded(request, key, operation, current);
         });
     }

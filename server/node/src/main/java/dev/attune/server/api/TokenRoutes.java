@@ -18,6 +18,7 @@ import dev.attune.api.access.TokenInfo;
 import dev.attune.api.access.TokenList;
 import dev.attune.api.access.TokenRequest;
 import dev.attune.http.ApiHeader;
+import dev.attune.http.Preconditions;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -32,6 +33,7 @@ import dev.attune.services.auth.LoginSource;
 import dev.attune.services.auth.Scope;
 import dev.attune.services.auth.TokenRecord;
 import dev.attune.services.auth.TokenService;
+import dev.attune.services.keyspace.EditedValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,22 +60,26 @@ public final class TokenRoutes implements Routes {
         table.add(Route.get("/api/v1/tokens", Permission.ISSUE_TOKENS, "tokenList", this::list)
                 .returns(200, TokenList.class)
                 .summary("Lists the tokens that the caller may revoke, without their secrets."));
-        table.add(Route.put("/api/v1/tokens/{id}", Permission.ADMIN, "tokenUpdate", this::update)
-                .accepts(AccessRequest.class)
-                .returns(204)
-                .summary("Replaces the role and the grants of a token, and closes its streams."));
-        table.add(Route.delete("/api/v1/tokens/{id}", Permission.ISSUE_TOKENS, "tokenRevoke", this::revoke)
+        table.add(
+                Preconditions.declareOn(Route.put("/api/v1/tokens/{id}", Permission.ADMIN, "tokenUpdate", this::update))
+                        .accepts(AccessRequest.class)
+                        .returns(204)
+                        .summary("Replaces the role and the grants of a token, and closes its streams."));
+        table.add(Preconditions.declareOn(
+                        Route.delete("/api/v1/tokens/{id}", Permission.ISSUE_TOKENS, "tokenRevoke", this::revoke))
                 .returns(204)
                 .summary("Revokes a token and closes its streams"));
         table.add(Route.get("/api/v1/groups", Permission.ADMIN, "groupList", this::groups)
                 .returns(200, GroupList.class)
                 .summary("Every group with its grants"));
-        table.add(Route.put("/api/v1/groups/{group}", Permission.ADMIN, "groupPut", this::putGroup)
+        table.add(Preconditions.declareOn(
+                        Route.put("/api/v1/groups/{group}", Permission.ADMIN, "groupPut", this::putGroup))
                 .accepts(GroupRequest.class)
                 .returns(204)
                 .headers(ApiHeader.REVISION)
                 .summary("Replaces the grants of a group."));
-        table.add(Route.delete("/api/v1/groups/{group}", Permission.ADMIN, "groupRemove", this::removeGroup)
+        table.add(Preconditions.declareOn(
+                        Route.delete("/api/v1/groups/{group}", Permission.ADMIN, "groupRemove", this::removeGroup))
                 .returns(204)
                 .headers(ApiHeader.REVISION)
                 .summary("Removes a group"));
@@ -112,7 +118,8 @@ public final class TokenRoutes implements Routes {
                 each -> new GroupList.Entry(
                         each.getKey(),
                         ScopeJson.toKeyGrantInfos(each.getValue().keys()),
-                        ScopeJson.toGrantInfos(each.getValue().grants())));
+                        ScopeJson.toGrantInfos(each.getValue().grants()),
+                        EditedValue.tagOf(each.getValue())));
         return Reply.json(200, new GroupList(groups));
     }
 
@@ -187,7 +194,8 @@ public final class TokenRoutes implements Routes {
                 scoped ? scope.groups() : null,
                 toWord(token.source()),
                 ApiValues.emptyToNull(token.issuer()),
-                activity);
+                activity,
+                scope.tagWith(token.role()));
     }
 
     /** Returns the API's word for the source of a login, or null for a token. */

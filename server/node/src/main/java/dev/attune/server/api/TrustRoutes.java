@@ -7,6 +7,7 @@ import dev.attune.access.Permission;
 import dev.attune.api.access.TrustRuleInfo;
 import dev.attune.api.access.TrustRuleList;
 import dev.attune.api.access.TrustRuleRequest;
+import dev.attune.http.Preconditions;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -17,6 +18,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.services.auth.Scope;
 import dev.attune.services.auth.TrustRule;
 import dev.attune.services.auth.TrustService;
+import dev.attune.services.keyspace.EditedValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +40,12 @@ public final class TrustRoutes implements Routes {
         table.add(Route.get(PATH, Permission.ADMIN, "trustRuleList", this::list)
                 .returns(200, TrustRuleList.class)
                 .summary("Lists the rules by which workloads use their identity tokens."));
-        table.add(Route.put(PATH + "/{rule}", Permission.ADMIN, "trustRulePut", this::put)
+        table.add(Preconditions.declareOn(Route.put(PATH + "/{rule}", Permission.ADMIN, "trustRulePut", this::put))
                 .accepts(TrustRuleRequest.class)
                 .returns(204)
                 .summary("Creates or replaces a trust rule, and closes the streams that it had allowed."));
-        table.add(Route.delete(PATH + "/{rule}", Permission.ADMIN, "trustRuleRemove", this::remove)
+        table.add(Preconditions.declareOn(
+                        Route.delete(PATH + "/{rule}", Permission.ADMIN, "trustRuleRemove", this::remove))
                 .returns(204)
                 .summary("Removes a trust rule, and closes the streams that it had allowed."));
     }
@@ -98,6 +101,7 @@ public final class TrustRoutes implements Routes {
                 claims,
                 ScopeJson.toKeyGrantInfos(rule.keys()),
                 ScopeJson.toGrantInfos(rule.grants()),
-                rule.groups());
+                rule.groups(),
+                EditedValue.tagOf(rule));
     }
 }

@@ -15,6 +15,7 @@ import dev.attune.api.access.UserPassword;
 import dev.attune.api.access.UserRequest;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.http.ApiHeader;
+import dev.attune.http.Preconditions;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.RequestWarnings;
@@ -52,11 +53,11 @@ public final class UserRoutes implements Routes {
                 .returns(201, UserPassword.class)
                 .headers(ApiHeader.WARNING)
                 .summary("Creates a local user."));
-        table.add(Route.put(PATH + "/{user}", Permission.ADMIN, "userUpdate", this::update)
+        table.add(Preconditions.declareOn(Route.put(PATH + "/{user}", Permission.ADMIN, "userUpdate", this::update))
                 .accepts(AccessRequest.class)
                 .returns(204)
                 .summary("Replaces the role and the grants of a user, also in current logins."));
-        table.add(Route.delete(PATH + "/{user}", Permission.ADMIN, "userDelete", this::delete)
+        table.add(Preconditions.declareOn(Route.delete(PATH + "/{user}", Permission.ADMIN, "userDelete", this::delete))
                 .returns(204)
                 .headers(ApiHeader.WARNING)
                 .summary("Deletes a user and ends the user's logins."));
@@ -138,6 +139,7 @@ public final class UserRoutes implements Routes {
                 ScopeJson.toKeyGrantInfos(user.scope().keys()),
                 ScopeJson.toGrantInfos(user.scope().grants()),
                 user.scope().groups(),
-                user.source().word());
+                user.source().word(),
+                user.scope().tagWith(user.role()));
     }
 }

@@ -152,6 +152,7 @@ final class MemberProblems implements ProblemSource {
                                 null,
                                 null,
                                 null,
+                                null,
                                 null));
                 });
         return tokens;

@@ -116,7 +116,10 @@ final class PlaceholderSessionTest {
 
     private void share(String application, String file) {
         new SettingsService(new KeyspaceClient(store), new Audit(Clock.systemUTC()))
-                .put(ADA, "prod", application, file, new FileSettings(true, "", List.of(), ""));
+                .update(
+                        ADA,
+                        new Coordinate("prod", application, "default", file),
+                        old -> new FileSettings(true, "", List.of(), ""));
     }
 
     private void put(String application, String file, String text) {

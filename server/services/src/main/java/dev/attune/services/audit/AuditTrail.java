@@ -15,6 +15,7 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.bake.BakeRecord;
+import dev.attune.services.keyspace.EditedValue;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -67,15 +69,19 @@ public final class AuditTrail {
                 .orElse(AuditSettings.DEFAULT);
     }
 
-    /** Replaces the audit settings, and returns the revision. */
-    public long put(Principal caller, AuditSettings settings) {
+    /** Replaces the audit settings, and returns the new ones. */
+    public AuditSettings update(Principal caller, UnaryOperator<AuditSettings> edit) {
         caller.require(Permission.ADMIN);
-        String detail =
-                (settings.keys() ? "on" : "off") + ", " + (settings.keepRecords() == 0 ? "all" : settings.keepRecords())
-                        + " records are kept" + (settings.secretReads() ? ", secret reads are recorded" : "");
-        Operation record = audit.record(caller.name(), "audit.settings", "keys", detail);
-        List<Operation> both = List.of(Operation.Put.of(AuditSettings.key(), settings.encode()), record);
-        return reads.run(new Operation.Txn(List.of(), both, List.of())).revision();
+        return new Transactions(reads).run(view -> {
+            var stored = EditedValue.read(view, AuditSettings.key(), AuditSettings::decode, AuditSettings.DEFAULT);
+            AuditSettings next = edit.apply(stored.get());
+            String detail = (next.keys() ? "on" : "off") + ", " + (next.keepRecords() == 0 ? "all" : next.keepRecords())
+                    + " records are kept" + (next.secretReads() ? ", secret reads are recorded" : "");
+            stored.commit(
+                    Operation.Put.of(AuditSettings.key(), next.encode()),
+                    audit.record(caller.name(), "audit.settings", "keys", detail));
+            return next;
+        });
     }
 
     /**

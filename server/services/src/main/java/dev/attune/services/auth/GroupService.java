@@ -9,10 +9,10 @@ import dev.attune.http.memory.MappedList;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
-import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.keyspace.EditedValue;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
@@ -20,7 +20,6 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -52,15 +51,12 @@ public final class GroupService {
         Bytes key = Scope.groupKey(name);
         group.checkGrants(reads, caller);
         return new Transactions(reads).run(view -> {
-            Optional<KeyValue> before = view.get(key);
+            EditedValue<Scope> stored = EditedValue.read(view, key, Scope::decode);
             String after = AccessDetails.describe(group);
-            String detail = before.map(each -> describeChange(after, each)).orElse(after);
-            return view.commit(
-                    List.of(Compare.modRevisionIs(
-                            key, before.map(KeyValue::modRevision).orElse(0L))),
-                    List.of(
-                            Operation.Put.of(key, group.encode()),
-                            audit.record(caller.name(), "group.put", name, detail)));
+            String detail =
+                    stored.find().map(each -> describeChange(after, each)).orElse(after);
+            return stored.commit(
+                    Operation.Put.of(key, group.encode()), audit.record(caller.name(), "group.put", name, detail));
         });
     }
 
@@ -68,19 +64,17 @@ public final class GroupService {
     public long remove(Principal caller, String name) {
         caller.require(Permission.ADMIN);
         return new Transactions(reads).run(view -> {
-            KeyValue before = view.get(Scope.groupKey(name))
+            EditedValue<Scope> stored = EditedValue.read(view, Scope.groupKey(name), Scope::decode);
+            Scope before = stored.find()
                     .orElseThrow(() -> new AttuneException(ErrorCode.NOT_FOUND, "There is no group of this name."));
-            return view.commit(
-                    List.of(Compare.modRevisionIs(before.key(), before.modRevision())),
-                    List.of(
-                            Operation.Delete.of(before.key()),
-                            audit.record(
-                                    caller.name(), "group.remove", name, describeChange(AccessDetails.NONE, before))));
+            return stored.commit(
+                    Operation.Delete.of(Scope.groupKey(name)),
+                    audit.record(caller.name(), "group.remove", name, describeChange(AccessDetails.NONE, before)));
         });
     }
 
-    private static String describeChange(String after, KeyValue before) {
-        return AccessDetails.appendBefore(after, AccessDetails.describe(Scope.decode(before.value())));
+    private static String describeChange(String after, Scope before) {
+        return AccessDetails.appendBefore(after, AccessDetails.describe(before));
     }
 
     /** The grants of a scope together with those of its groups. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.access.Grant;
 import dev.attune.access.KeyGrant;
 import dev.attune.access.Principal;
+import dev.attune.access.Role;
 import dev.attune.config.record.Records;
 import dev.attune.config.settings.PackedStrings;
 import dev.attune.model.Bytes;
@@ -12,6 +13,7 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.files.UnknownName;
+import dev.attune.services.keyspace.EditedValue;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import java.util.List;
@@ -61,6 +63,11 @@ public record Scope(
 
     public static String groupOf(Bytes key) {
         return key.toUtf8().substring(1 + FOLDER.length());
+    }
+
+    /** Returns the tag by which an update names the permissions of a token or a user. */
+    public String tagWith(Role role) {
+        return EditedValue.tagOf(List.of(role, this));
     }
 
     public Bytes encode() {

@@ -8,6 +8,7 @@ import dev.attune.access.Principal;
 import dev.attune.access.Role;
 import dev.attune.api.access.TokenActivity;
 import dev.attune.http.Authorizer;
+import dev.attune.http.Preconditions;
 import dev.attune.http.memory.MappedList;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -19,14 +20,12 @@ import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import dev.attune.model.kv.OperationResult;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.store.Command;
-import dev.attune.store.CommandResult;
+import dev.attune.services.keyspace.Transactions;
 import dev.attune.store.WatchEvents;
 import dev.attune.store.WatchMessage;
 import dev.attune.store.WatchSpec;
@@ -288,31 +287,36 @@ public final class TokenService implements Authorizer {
         caller.require(Permission.ADMIN);
         scope.checkGrants(reads, caller);
         requireScopeForRole(role, scope);
-        Target target = findTarget(caller, id, role != Role.ADMIN);
-        if (target.token().isOfLogin())
-            throw new AttuneException(
-                    ErrorCode.FAILED_PRECONDITION,
-                    "A login has the permissions of its user. Change those: attune user update NAME --role ROLE");
-        TokenRecord updated = target.token().withAccess(role, scope);
-        if (updated.isDelegated()) TokenDelegation.requireValid(updated);
-        String detail =
-                AccessDetails.appendBefore(AccessDetails.describe(updated), AccessDetails.describe(target.token()));
-        List<Operation> writes = List.of(
-                Operation.Put.of(updated.key(), updated.value()),
-                audit.record(caller.name(), "token.update", id + " " + updated.name(), detail));
-        if (!reads.run(new Operation.Txn(target.unchanged(), writes, List.of())).succeeded()) throw conflict();
+        new Transactions(reads).run(view -> {
+            Target target = findTarget(caller, id, role != Role.ADMIN);
+            if (target.token().isOfLogin())
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION,
+                        "A login has the permissions of its user. Change those: attune user update NAME --role ROLE");
+            TokenRecord updated = target.token().withAccess(role, scope);
+            if (updated.isDelegated()) TokenDelegation.requireValid(updated);
+            String detail =
+                    AccessDetails.appendBefore(AccessDetails.describe(updated), AccessDetails.describe(target.token()));
+            List<Operation> writes = List.of(
+                    Operation.Put.of(updated.key(), updated.value()),
+                    audit.record(caller.name(), "token.update", id + " " + updated.name(), detail));
+            return view.commit(target.unchanged(), writes);
+        });
     }
 
     /** Revokes a token. The last administrator token is refused. */
     public void revoke(Principal caller, String id) {
         caller.require(Permission.ISSUE_TOKENS);
-        Target target = findTarget(caller, id, true);
-        TokenRecord revoked = target.token();
-        List<Operation> writes = new ArrayList<>(planDeletion(revoked));
-        if (revoked.isFromFile()) writes.add(Operation.Put.of(revoked.revocationKey(), Bytes.EMPTY));
-        writes.add(audit.record(caller.name(), "token.revoke", id, revoked.name()));
-        Operation txn = new Operation.Txn(target.unchanged(), writes, List.of());
-        requireSucceeded(Futures.await(keyspace.write(new Command.Mutate(null, txn))));
+        new Transactions(reads).run(view -> {
+            Target target = findTarget(caller, id, true);
+            TokenRecord revoked = target.token();
+            List<Operation> writes = new ArrayList<>(planDeletion(revoked));
+            if (revoked.isFromFile()) writes.add(Operation.Put.of(revoked.revocationKey(), Bytes.EMPTY));
+            writes.add(audit.record(caller.name(), "token.revoke", id, revoked.name()));
+            if (reads.runWithoutListLimit(new Operation.Txn(target.unchanged(), writes, List.of()))
+                    .succeeded()) return revoked;
+            throw view.outdated();
+        });
     }
 
     /** Returns the writes that delete a token and everything that depends on it. */
@@ -330,11 +334,14 @@ public final class TokenService implements Authorizer {
     private Target findTarget(Principal caller, String id, boolean losesAdmin) {
         if (!isId(id))
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "id: not a token id (expected: 16 of 0-9 and a-f)");
-        KeyValue stored = reads.range(KeyRange.prefix(TokenRecord.keyOfHash(id)), ReadLevel.LINEARIZABLE).stream()
-                .findFirst()
-                .filter(each -> TokenDelegation.mayManage(caller, TokenRecord.of(each.key(), each.value())))
-                .orElseThrow(() -> new AttuneException(ErrorCode.NOT_FOUND, "No token has this id."));
+        Optional<KeyValue> found =
+                reads.range(KeyRange.prefix(TokenRecord.keyOfHash(id)), ReadLevel.LINEARIZABLE).stream()
+                        .findFirst()
+                        .filter(each -> TokenDelegation.mayManage(caller, TokenRecord.of(each.key(), each.value())));
+        if (found.isEmpty()) Preconditions.require(null);
+        KeyValue stored = found.orElseThrow(() -> new AttuneException(ErrorCode.NOT_FOUND, "No token has this id."));
         TokenRecord token = TokenRecord.of(stored.key(), stored.value());
+        Preconditions.require(token.scope().tagWith(token.role()));
         List<KeyValue> conditions = losesAdmin && token.isAdministratorToken()
                 ? List.of(stored, findOtherAdministrator(id))
                 : List.of(stored);
@@ -417,14 +424,6 @@ public final class TokenService implements Authorizer {
     private static boolean isSame(Event put) {
         KeyValue before = put.previous();
         return before != null && before.value().equals(put.keyValue().value());
-    }
-
-    private static void requireSucceeded(CommandResult result) {
-        if (result.result() instanceof OperationResult.Txn txn && !txn.succeeded()) throw conflict();
-    }
-
-    private static AttuneException conflict() {
-        return new AttuneException(ErrorCode.CONFLICT, "The tokens have changed meanwhile.");
     }
 
     /** A token as of a revision. */

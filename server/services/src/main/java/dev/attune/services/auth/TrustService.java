@@ -6,22 +6,22 @@ import dev.attune.config.record.Records;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
-import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.Futures;
+import dev.attune.services.keyspace.EditedValue;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -76,18 +76,16 @@ public final class TrustService {
                 Futures.await(read(ReadLevel.LINEARIZABLE)).keys().get(rule.issuer());
         Operation keys = Operation.Put.of(
                 keysKey(rule.issuer()), Records.write(known != null ? known : fetcher.apply(rule.issuer())));
-        Bytes key = ruleKey(name);
+
         new Transactions(store).run(view -> {
-            Optional<KeyValue> before = view.get(key);
+            EditedValue<TrustRule> stored = readRule(view, name);
             String after = AccessDetails.describe(rule);
-            String detail = before.map(each -> describeChange(after, each)).orElse(after);
-            return view.commit(
-                    List.of(Compare.modRevisionIs(
-                            key, before.map(KeyValue::modRevision).orElse(0L))),
-                    List.of(
-                            Operation.Put.of(key, Records.write(rule)),
-                            keys,
-                            audit.record(caller.name(), "trust.put", name, detail)));
+            String detail =
+                    stored.find().map(each -> describeChange(after, each)).orElse(after);
+            return stored.commit(
+                    Operation.Put.of(ruleKey(name), Records.write(rule)),
+                    keys,
+                    audit.record(caller.name(), "trust.put", name, detail));
         });
     }
 
@@ -95,20 +93,22 @@ public final class TrustService {
     public void remove(Principal caller, String name) {
         caller.require(Permission.ADMIN);
         new Transactions(store).run(view -> {
-            KeyValue before = view.get(ruleKey(name))
+            EditedValue<TrustRule> stored = readRule(view, name);
+            TrustRule before = stored.find()
                     .orElseThrow(() -> new AttuneException(
                             ErrorCode.NOT_FOUND, "There is no trust rule of this name. List them: attune trust list"));
-            return view.commit(
-                    List.of(Compare.modRevisionIs(before.key(), before.modRevision())),
-                    List.of(
-                            Operation.Delete.of(before.key()),
-                            audit.record(
-                                    caller.name(), "trust.remove", name, describeChange(AccessDetails.NONE, before))));
+            return stored.commit(
+                    Operation.Delete.of(ruleKey(name)),
+                    audit.record(caller.name(), "trust.remove", name, describeChange(AccessDetails.NONE, before)));
         });
     }
 
-    private static String describeChange(String after, KeyValue before) {
-        return AccessDetails.appendBefore(after, AccessDetails.describe(Records.read(before.value(), TrustRule.class)));
+    private static EditedValue<TrustRule> readRule(StoreView view, String name) {
+        return EditedValue.read(view, ruleKey(name), stored -> Records.read(stored, TrustRule.class));
+    }
+
+    private static String describeChange(String after, TrustRule before) {
+        return AccessDetails.appendBefore(after, AccessDetails.describe(before));
     }
 
     /** Fetches an issuer's keys, and stores them if they have changed. */

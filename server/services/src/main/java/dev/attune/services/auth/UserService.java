@@ -3,6 +3,7 @@ package dev.attune.services.auth;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
+import dev.attune.http.Preconditions;
 import dev.attune.http.memory.MappedList;
 import dev.attune.model.AttuneException;
 import dev.attune.model.CallerNames;
@@ -197,6 +198,7 @@ public final class UserService {
         transactions.run(view -> {
             KeyValue stored = require(name);
             UserRecord user = UserRecord.decode(stored.value());
+            Preconditions.require(user.scope().tagWith(user.role()));
             List<TokenRecord> active = logins.listActive(user.name(), LoginSource.LOCAL);
             List<Compare> unchanged = new ArrayList<>();
             unchanged.add(Compare.modRevisionIs(stored.key(), stored.modRevision()));
@@ -242,9 +244,10 @@ public final class UserService {
     }
 
     private KeyValue require(String name) {
-        return find(name)
-                .orElseThrow(() -> new AttuneException(
-                        ErrorCode.NOT_FOUND, "There is no local user of this name. List them: attune user list"));
+        Optional<KeyValue> found = find(name);
+        if (found.isEmpty()) Preconditions.require(null);
+        return found.orElseThrow(() -> new AttuneException(
+                ErrorCode.NOT_FOUND, "There is no local user of this name. List them: attune user list"));
     }
 
     private static void requireUnchanged(UserRecord user, PasswordHasher.Hash checked) {

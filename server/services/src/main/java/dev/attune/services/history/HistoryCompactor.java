@@ -10,15 +10,18 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.Futures;
+import dev.attune.services.keyspace.EditedValue;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
 import dev.attune.store.Command;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 /** Compacts the store's history, according to the retention settings or on request. Thread-safe; blocks. */
 public final class HistoryCompactor {
@@ -54,16 +57,19 @@ public final class HistoryCompactor {
                 .orElse(HistorySettings.DEFAULT);
     }
 
-    /** Replaces the retention settings. */
-    public void put(Principal caller, HistorySettings settings) {
+    /** Replaces the retention settings, and returns the new ones. */
+    public HistorySettings update(Principal caller, UnaryOperator<HistorySettings> edit) {
         caller.require(Permission.ADMIN);
-        Operation record = audit.record(
-                caller.name(),
-                "history.settings",
-                "keys",
-                settings.keepMinutes() + " minutes, " + settings.keepRevisions() + " revisions");
-        List<Operation> both = List.of(Operation.Put.of(HistorySettings.key(), settings.encode()), record);
-        reads.run(new Operation.Txn(List.of(), both, List.of()));
+        return new Transactions(reads).run(view -> {
+            var stored =
+                    EditedValue.read(view, HistorySettings.key(), HistorySettings::decode, HistorySettings.DEFAULT);
+            HistorySettings next = edit.apply(stored.get());
+            String detail = next.keepMinutes() + " minutes, " + next.keepRevisions() + " revisions";
+            stored.commit(
+                    Operation.Put.of(HistorySettings.key(), next.encode()),
+                    audit.record(caller.name(), "history.settings", "keys", detail));
+            return next;
+        });
     }
 
     /** Compacts the history that exceeds the retention settings. The leader calls this about once a minute. */

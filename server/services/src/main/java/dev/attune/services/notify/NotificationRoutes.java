@@ -9,6 +9,7 @@ import dev.attune.api.notify.DeliveryListResponse;
 import dev.attune.api.notify.DeliveryResponse;
 import dev.attune.api.notify.Destinations;
 import dev.attune.api.notify.SavedChannelResponse;
+import dev.attune.http.Preconditions;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -48,12 +49,14 @@ public final class NotificationRoutes implements Routes {
                 .needs(Verb.ADMIN)
                 .returns(200, ChannelListResponse.class)
                 .summary("Lists the notification channels, without their URLs and keys."));
-        table.add(Route.put(CHANNEL, Permission.ADMIN, "putNotificationChannel", this::saveChannel)
+        table.add(Preconditions.declareOn(
+                        Route.put(CHANNEL, Permission.ADMIN, "putNotificationChannel", this::saveChannel))
                 .needs(Verb.ADMIN)
                 .accepts(ChannelRequest.class)
                 .returns(200, SavedChannelResponse.class)
                 .summary("Creates or updates a channel. Absent fields keep their values."));
-        table.add(Route.delete(CHANNEL, Permission.ADMIN, "deleteNotificationChannel", this::removeChannel)
+        table.add(Preconditions.declareOn(
+                        Route.delete(CHANNEL, Permission.ADMIN, "deleteNotificationChannel", this::removeChannel))
                 .needs(Verb.ADMIN)
                 .returns(204)
                 .summary("Removes a channel and its pending deliveries."));

@@ -17,8 +17,11 @@ import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.files.UnknownName;
+import dev.attune.services.keyspace.EditedValue;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.notify.channel.Channel;
 import dev.attune.services.notify.channel.DestinationList;
 import dev.attune.services.notify.delivery.DeliveryLog;
@@ -46,6 +49,7 @@ public final class NotificationService {
 
     private final Semaphore tests = new Semaphore(CONCURRENT_TESTS_MAX);
     private final KeyspaceClient keys;
+    private final Transactions transactions;
     private final Secrets secrets;
     private final NotificationSender sender;
     private final DeliveryLog log;
@@ -53,6 +57,7 @@ public final class NotificationService {
 
     public NotificationService(KeyspaceClient keys, Secrets secrets, NotificationSender sender, Clock clock) {
         this.keys = keys;
+        this.transactions = new Transactions(keys);
         this.secrets = secrets;
         this.sender = sender;
         this.log = new DeliveryLog(keys, clock);
@@ -88,17 +93,20 @@ public final class NotificationService {
 
     private List<String> updateDestinations(
             Principal caller, String action, List<String> changed, UnaryOperator<List<String>> edit) {
-        Optional<KeyValue> stored = keys.one(NotificationKeys.DESTINATIONS, ReadLevel.LINEARIZABLE);
-        DestinationList next = DestinationList.parse(
-                edit.apply(DestinationList.decode(stored.orElse(null)).origins()));
-        write(
-                Compare.modRevisionIs(
-                        NotificationKeys.DESTINATIONS,
-                        stored.map(KeyValue::modRevision).orElse(0L)),
-                Operation.Put.of(NotificationKeys.DESTINATIONS, Records.write(next)),
-                NotificationKeys.startCollecting(),
-                audit.record(caller.name(), action, String.join(", ", changed), ""));
-        return next.origins();
+        return transactions.run(view -> {
+            Optional<KeyValue> stored = view.get(NotificationKeys.DESTINATIONS);
+            DestinationList next = DestinationList.parse(
+                    edit.apply(DestinationList.decode(stored.orElse(null)).origins()));
+            view.commit(
+                    List.of(Compare.modRevisionIs(
+                            NotificationKeys.DESTINATIONS,
+                            stored.map(KeyValue::modRevision).orElse(0L))),
+                    List.of(
+                            Operation.Put.of(NotificationKeys.DESTINATIONS, Records.write(next)),
+                            NotificationKeys.startCollecting(),
+                            audit.record(caller.name(), action, String.join(", ", changed), "")));
+            return next.origins();
+        });
     }
 
     /** Returns the channels of an environment. */
@@ -106,7 +114,9 @@ public final class NotificationService {
         requireAdministrator(caller, environment);
         List<KeyValue> stored = keys.range(NotificationKeys.channels(environment), ReadLevel.LINEARIZABLE);
         DestinationList permitted = readDestinations();
-        return stored.stream().map(each -> describe(decode(each), permitted)).toList();
+        return stored.stream()
+                .map(each -> describe(decode(each.value()), permitted))
+                .toList();
     }
 
     /** Creates or updates a channel. Fails with {@code FAILED_PRECONDITION} if its destination is not permitted. */
@@ -118,17 +128,20 @@ public final class NotificationService {
     public SavedChannelResponse saveChannel(
             Principal caller, String environment, String name, ChannelRequest request, String origin) {
         requireAdministrator(caller, environment);
+        return transactions.run(view -> save(view, caller, environment, name, request, origin));
+    }
+
+    private SavedChannelResponse save(
+            StoreView view, Principal caller, String environment, String name, ChannelRequest request, String origin) {
         Bytes key = NotificationKeys.channel(environment, name);
+        EditedValue<Channel> stored = EditedValue.read(view, key, NotificationService::decode);
         DestinationList permitted = readDestinations();
-        List<KeyValue> all = keys.range(NotificationKeys.channels(environment), ReadLevel.LINEARIZABLE);
-        Optional<KeyValue> stored =
-                all.stream().filter(each -> each.key().equals(key)).findFirst();
-        if (stored.isEmpty() && all.size() >= Channel.PER_ENVIRONMENT_MAX)
+        List<KeyValue> all = view.range(NotificationKeys.channels(environment));
+        if (stored.find().isEmpty() && all.size() >= Channel.PER_ENVIRONMENT_MAX)
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
                     environment + " has " + all.size() + " channels, which is the limit. Remove one first.");
-        ChannelUpdate update = ChannelUpdate.apply(
-                environment, name, request, stored.map(NotificationService::decode), secrets, origin);
+        ChannelUpdate update = ChannelUpdate.apply(environment, name, request, stored.find(), secrets, origin);
         Channel channel = update.channel();
         if (!permitted.permits(channel.destination()))
             throw new AttuneException(
@@ -136,8 +149,7 @@ public final class NotificationService {
                     channel.destination()
                             + " is not a permitted destination. An administrator of the cluster can run: attune notify allow "
                             + channel.destination());
-        write(
-                Compare.modRevisionIs(key, stored.map(KeyValue::modRevision).orElse(0L)),
+        stored.commit(
                 Operation.Put.of(key, Records.write(channel)),
                 audit.record(
                         caller.name(),
@@ -155,12 +167,15 @@ public final class NotificationService {
     /** Removes a channel and its pending deliveries. */
     public void removeChannel(Principal caller, String environment, String name) {
         requireAdministrator(caller, environment);
-        KeyValue stored = readChannel(environment, name);
-        write(
-                Compare.exists(stored.key()),
-                Operation.Delete.of(stored.key()),
-                new Operation.Delete(NotificationKeys.queue(environment, name), false),
-                audit.record(caller.name(), "notify.remove", environment + "/" + name, ""));
+        Bytes key = NotificationKeys.channel(environment, name);
+        transactions.run(view -> {
+            EditedValue<Channel> stored = EditedValue.read(view, key, NotificationService::decode);
+            if (stored.find().isEmpty()) throw refuseUnknown(environment, name);
+            return stored.commit(
+                    Operation.Delete.of(key),
+                    new Operation.Delete(NotificationKeys.queue(environment, name), false),
+                    audit.record(caller.name(), "notify.remove", environment + "/" + name, ""));
+        });
     }
 
     /** Sends one test message from this node, without a retry, and returns the result. Fails with {@code OVERLOADED} during too many tests. */
@@ -179,7 +194,7 @@ public final class NotificationService {
                     "This node is busy with test messages (limit: " + CONCURRENT_TESTS_MAX + " at a time).");
         try {
             NotificationDelivery result =
-                    Futures.await(sender.sendOnce(decode(readChannel(environment, name)), test, readDestinations()));
+                    Futures.await(sender.sendOnce(readChannel(environment, name), test, readDestinations()));
             log.add(result, audit.record(caller.name(), "notify.test", target, ""));
             return describe(result);
         } finally {
@@ -202,21 +217,18 @@ public final class NotificationService {
         return DestinationList.decode(stored.orElse(null));
     }
 
-    private KeyValue readChannel(String environment, String name) {
+    private Channel readChannel(String environment, String name) {
         return keys.one(NotificationKeys.channel(environment, name), ReadLevel.LINEARIZABLE)
-                .orElseThrow(() -> new AttuneException(
-                        ErrorCode.NOT_FOUND, environment + " has no notification channel " + name + "."));
+                .map(each -> decode(each.value()))
+                .orElseThrow(() -> refuseUnknown(environment, name));
     }
 
-    private void write(Compare unchanged, Operation... writes) {
-        KeyspaceClient.Done done = keys.run(new Operation.Txn(List.of(unchanged), List.of(writes), List.of()));
-        if (!done.succeeded())
-            throw new AttuneException(
-                    ErrorCode.CONFLICT, "The notification settings were modified concurrently. Try again.");
+    private static AttuneException refuseUnknown(String environment, String name) {
+        return new AttuneException(ErrorCode.NOT_FOUND, environment + " has no notification channel " + name + ".");
     }
 
-    private static Channel decode(KeyValue stored) {
-        return Records.read(stored.value(), Channel.class);
+    private static Channel decode(Bytes stored) {
+        return Records.read(stored, Channel.class);
     }
 
     private static ChannelResponse describe(Channel channel, DestinationList permitted) {
@@ -227,7 +239,8 @@ public final class NotificationService {
                 permitted.permits(channel.destination()),
                 !channel.encryptedKey().isEmpty(),
                 channel.events(),
-                channel.applications());
+                channel.applications(),
+                EditedValue.tagOf(channel));
     }
 
     private static DeliveryResponse describe(NotificationDelivery delivery) {

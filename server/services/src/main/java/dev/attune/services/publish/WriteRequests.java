@@ -6,6 +6,7 @@ import dev.attune.config.release.Exemption;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.ApiHeader;
 import dev.attune.http.EntityTags;
+import dev.attune.http.Preconditions;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.model.AttuneException;
@@ -70,7 +71,7 @@ final class WriteRequests {
             return options.onto(match.get().onlyNumber().getAsLong());
         Coordinate file = FileRequests.coordinate(request);
         long release = current(request.principal(), file, files);
-        EntityTags.require(request, file.toString(), release);
+        Preconditions.require(request, release == 0 ? null : Long.toString(release));
         return options.onto(release);
     }
 

@@ -10,6 +10,7 @@ import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.http.Json;
+import dev.attune.http.Preconditions;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -447,6 +448,7 @@ public final class RolloutOperations {
     public RolloutRecord command(String environment, long number, RolloutControl command) {
         return transactions.run(view -> {
             Rollout rollout = get(environment, number);
+            Preconditions.require(Long.toString(rollout.record().step()));
             Transition transition = Coordinator.command(rollout, command, clock.millis());
             if (writer.execute(rollout, transition, command.author()).succeeded()
                     && transition instanceof Transition.Move move) return move.next();

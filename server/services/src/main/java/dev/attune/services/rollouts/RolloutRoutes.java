@@ -102,7 +102,7 @@ public final class RolloutRoutes implements Routes {
                     return Reply.json(200, RolloutJson.record(record));
                 })
                 .query("message", "why, in your words")
-                .headers(ApiHeader.WARNING)
+                .headers(ApiHeader.IF_MATCH, ApiHeader.WARNING)
                 .needs(Verb.RELEASE)
                 .returns(200, RolloutInfo.class)
                 .summary(summary));

@@ -9,6 +9,7 @@ import dev.attune.api.settings.FileSettingsResponse;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.http.ApiHeader;
+import dev.attune.http.Preconditions;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -16,6 +17,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileRequests;
+import dev.attune.services.keyspace.EditedValue;
 import dev.attune.services.rules.RuleChecker;
 
 /** Settings of files (public, owner, tags, schema) and of environments (approvals, freezes, retention) over HTTP. */
@@ -33,25 +35,33 @@ public final class SettingsRoutes implements Routes {
         table.add(Route.get(FileRequests.FILE + "/settings", Permission.READ, "getFileSettings", this::getFile)
                 .needs(Verb.READ)
                 .returns(200, FileSettingsResponse.class)
+                .headers(ApiHeader.ETAG)
                 .summary("Whether the file is public, who owns it, its tags and its schema; in all clusters."));
-        table.add(Route.put(FileRequests.FILE + "/settings", Permission.PUBLISH, "putFileSettings", this::putFile)
+        table.add(Preconditions.declareOn(Route.put(
+                        FileRequests.FILE + "/settings", Permission.PUBLISH, "putFileSettings", this::putFile))
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .accepts(FileSettingsRequest.class)
                 .returns(200, FileSettingsResponse.class)
                 .query("force", "true to make it private in a strict environment although other applications import it")
                 .headers(ApiHeader.REVISION, ApiHeader.WARNING)
+                .headers(ApiHeader.ETAG)
                 .summary("Replaces the settings of a file."));
         table.add(Route.get(
                         "/api/v1/envs/{env}/settings", Permission.READ, "getEnvironmentSettings", this::getEnvironment)
                 .needs(Verb.READ)
                 .returns(200, EnvironmentSettingsResponse.class)
+                .headers(ApiHeader.ETAG)
                 .summary("How many must approve a change, when nothing is released, and what is kept."));
-        table.add(Route.put(
-                        "/api/v1/envs/{env}/settings", Permission.ADMIN, "putEnvironmentSettings", this::putEnvironment)
+        table.add(Preconditions.declareOn(Route.put(
+                        "/api/v1/envs/{env}/settings",
+                        Permission.ADMIN,
+                        "putEnvironmentSettings",
+                        this::putEnvironment))
                 .needs(Verb.ADMIN)
                 .accepts(EnvironmentSettingsRequest.class)
                 .returns(200, EnvironmentSettingsResponse.class)
                 .headers(ApiHeader.REVISION)
+                .headers(ApiHeader.ETAG)
                 .summary("Replaces the settings of an environment."));
     }
 
@@ -61,7 +71,7 @@ public final class SettingsRoutes implements Routes {
                 FileRequests.name("environment", request.path("env")),
                 FileRequests.name("application", request.path("app")),
                 FileRequests.fileName(request));
-        return Reply.json(200, SettingsJson.toResponse(found));
+        return Reply.json(200, SettingsJson.toResponse(found)).tag(EditedValue.tagOf(found));
     }
 
     private Reply putFile(Request request) {
@@ -69,30 +79,38 @@ public final class SettingsRoutes implements Routes {
         String environment = FileRequests.name("environment", request.path("env"));
         String application = FileRequests.name("application", request.path("app"));
         String file = FileRequests.fileName(request);
-        FileSettings current = settings.file(request.principal(), environment, application, file);
-        FileSettings wanted = FileRequests.checked(() -> SettingsJson.toSettings(body, current));
         var address = new Coordinate(environment, application, Coordinate.DEFAULT_CLUSTER, file);
-        settings.check(request.principal(), address, wanted, FileRequests.force(request));
-        long revision = settings.put(request.principal(), environment, application, file, wanted);
+        SettingsService.Updated<FileSettings> done = settings.update(request.principal(), address, current -> {
+            FileSettings next = FileRequests.checked(() -> SettingsJson.toSettings(body, current));
+            settings.check(request.principal(), address, next, FileRequests.force(request));
+            return next;
+        });
+        FileSettings wanted = done.after();
         if (!wanted.schema().isEmpty() || !wanted.environmentKeys().isEmpty())
             rules.checkSaved(request.principal(), environment, application, rule -> rule.file()
                     .equals(file));
-        return Reply.json(200, SettingsJson.toResponse(wanted)).revision(revision);
+        return Reply.json(200, SettingsJson.toResponse(wanted))
+                .revision(done.revision())
+                .tag(EditedValue.tagOf(wanted));
     }
 
     private Reply getEnvironment(Request request) {
         EnvironmentSettings found =
                 settings.environment(request.principal(), FileRequests.name("environment", request.path("env")));
-        return Reply.json(200, SettingsJson.toResponse(found));
+        return Reply.json(200, SettingsJson.toResponse(found)).tag(EditedValue.tagOf(found));
     }
 
     private Reply putEnvironment(Request request) {
         EnvironmentSettingsRequest body = request.json(EnvironmentSettingsRequest.class);
         String environment = FileRequests.name("environment", request.path("env"));
-        EnvironmentSettings current = settings.environment(request.principal(), environment);
-        EnvironmentSettings wanted = FileRequests.checked(() -> SettingsJson.toSettings(body, current));
-        long revision = settings.put(request.principal(), environment, wanted);
-        rules.checkSaved(request.principal(), environment, current, wanted);
-        return Reply.json(200, SettingsJson.toResponse(wanted)).revision(revision);
+        SettingsService.Updated<EnvironmentSettings> done = settings.updateEnvironment(
+                request.principal(),
+                environment,
+                current -> FileRequests.checked(() -> SettingsJson.toSettings(body, current)));
+        EnvironmentSettings wanted = done.after();
+        rules.checkSaved(request.principal(), environment, done.before(), wanted);
+        return Reply.json(200, SettingsJson.toResponse(wanted))
+                .revision(done.revision())
+                .tag(EditedValue.tagOf(wanted));
     }
 }

@@ -12,9 +12,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.http.RequestWarnings;
-import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
-import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
@@ -23,6 +21,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.imports.DependencyCheck;
+import dev.attune.services.keyspace.EditedValue;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
@@ -33,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 
 /**
  * Reads and writes the settings of files and environments, and checks the caller's permissions. Thread-safe. The reads
@@ -40,12 +40,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class SettingsService {
     private final KeyspaceClient reads;
+    private final Transactions transactions;
     private final Audit audit;
     private final PublicFiles publicFiles;
     private final FileNameWatches nameWatches;
 
     public SettingsService(KeyspaceClient reads, Audit audit) {
         this.reads = reads;
+        this.transactions = new Transactions(reads);
         this.audit = audit;
         this.publicFiles = new PublicFiles(reads);
         this.nameWatches = new FileNameWatches(reads);
@@ -127,13 +129,26 @@ public final class SettingsService {
         new DependencyCheck(reads, file, force).checkSettings(wanted).ifPresent(RequestWarnings::addNote);
     }
 
-    /** Replaces a file's settings; returns the revision. */
-    public long put(Principal caller, String environment, String application, String file, FileSettings settings) {
-        List<Compare> compares = requireAllowed(
-                caller, new Coordinate(environment, application, Coordinate.DEFAULT_CLUSTER, file), settings);
-        String target = environment + "/" + application + "/" + file;
-        Bytes key = FileSettings.key(environment, application, file);
-        return put(caller, compares, List.of(Operation.Put.of(key, settings.encode())), "file.settings", target, "");
+    /** The settings before and after an update, and its revision. */
+    public record Updated<T>(T before, T after, long revision) {}
+
+    /** Replaces a file's settings. The edit runs again if another writer was faster. */
+    public Updated<FileSettings> update(Principal caller, Coordinate file, UnaryOperator<FileSettings> edit) {
+        Coordinate inDefault =
+                new Coordinate(file.environment(), file.application(), Coordinate.DEFAULT_CLUSTER, file.file());
+        caller.require(inDefault, Verb.EDIT, Verb.RELEASE);
+        String target = file.environment() + "/" + file.application() + "/" + file.file();
+        Bytes key = FileSettings.key(file.environment(), file.application(), file.file());
+        return transactions.run(view -> {
+            EditedValue<FileSettings> stored = EditedValue.read(view, key, FileSettings::decode, FileSettings.NONE);
+            FileSettings next = edit.apply(stored.get());
+            long revision = stored.commit(
+                    requireAllowed(caller, inDefault, next),
+                    List.of(
+                            Operation.Put.of(key, next.encode()),
+                            audit.record(caller.name(), "file.settings", target, "")));
+            return new Updated<>(stored.get(), next, revision);
+        });
     }
 
     /** Fails unless the caller may store these settings now. Returns the conditions under which that holds. */
@@ -151,38 +166,43 @@ public final class SettingsService {
                 .orElse(EnvironmentSettings.NONE);
     }
 
-    /** Replaces an environment's settings; returns the revision. */
-    public long put(Principal caller, String environment, EnvironmentSettings settings) {
+    /** Replaces an environment's settings. The edit runs again if another writer was faster. */
+    public Updated<EnvironmentSettings> updateEnvironment(
+            Principal caller, String environment, UnaryOperator<EnvironmentSettings> edit) {
         caller.require(List.of(Verb.ADMIN), environment, "", "");
-        if (!settings.delivery().untestedKeys().isEmpty())
-            reads.requireCurrentFormat("A list of keys that need no test");
-        List<String> relaxed = environment(caller, environment).listRelaxedBy(settings, audit.millis());
-        List<Operation> writes = new ArrayList<>();
-        writes.add(Operation.Put.of(EnvironmentSettings.key(environment), settings.encode()));
-        if (!relaxed.isEmpty()) writes.add(new RelaxedRules(environment, caller.name(), relaxed).raise());
-        return put(
-                caller,
-                List.of(),
-                writes,
-                "environment.settings",
-                environment,
-                "approvals=" + settings.approvals() + " freezes="
-                        + settings.freezes().size()
-                        + (settings.applicationApprovals().isEmpty()
-                                ? ""
-                                : " applicationApprovals=" + settings.applicationApprovals())
-                        + (settings.emergencyPolicies().isEmpty()
-                                ? ""
-                                : " emergencyPolicies="
-                                        + settings.emergencyPolicies().size())
-                        + (settings.delivery().protect() ? " protect=true" : "")
-                        + (settings.delivery().untestedKeys().isEmpty()
-                                ? ""
-                                : " untestedKeys=" + settings.delivery().untestedKeys())
-                        + (settings.bake() == null
-                                ? ""
-                                : " bakeSeconds=" + settings.bake().seconds() + " bakeUndo="
-                                        + settings.bake().undo()));
+        Bytes key = EnvironmentSettings.key(environment);
+        return transactions.run(view -> {
+            EditedValue<EnvironmentSettings> stored =
+                    EditedValue.read(view, key, EnvironmentSettings::decode, EnvironmentSettings.NONE);
+            EnvironmentSettings next = edit.apply(stored.get());
+            if (!next.delivery().untestedKeys().isEmpty())
+                reads.requireCurrentFormat("A list of keys that need no test");
+            List<String> relaxed = stored.get().listRelaxedBy(next, audit.millis());
+            List<Operation> writes = new ArrayList<>();
+            writes.add(Operation.Put.of(key, next.encode()));
+            if (!relaxed.isEmpty()) writes.add(new RelaxedRules(environment, caller.name(), relaxed).raise());
+            writes.add(audit.record(caller.name(), "environment.settings", environment, describe(next)));
+            return new Updated<>(stored.get(), next, stored.commit(List.of(), writes));
+        });
+    }
+
+    private static String describe(EnvironmentSettings settings) {
+        return "approvals=" + settings.approvals() + " freezes="
+                + settings.freezes().size()
+                + (settings.applicationApprovals().isEmpty()
+                        ? ""
+                        : " applicationApprovals=" + settings.applicationApprovals())
+                + (settings.emergencyPolicies().isEmpty()
+                        ? ""
+                        : " emergencyPolicies=" + settings.emergencyPolicies().size())
+                + (settings.delivery().protect() ? " protect=true" : "")
+                + (settings.delivery().untestedKeys().isEmpty()
+                        ? ""
+                        : " untestedKeys=" + settings.delivery().untestedKeys())
+                + (settings.bake() == null
+                        ? ""
+                        : " bakeSeconds=" + settings.bake().seconds() + " bakeUndo="
+                                + settings.bake().undo());
     }
 
     /** Returns the compares that hold while the gate's decision does. */
@@ -190,7 +210,7 @@ public final class SettingsService {
         List<KeyValue> pointers =
                 reads.range(FileKeys.pointers(file.environment(), file.application()), ReadLevel.LINEARIZABLE);
         FileSnapshot snapshot =
-                new Transactions(reads).run(view -> FileSnapshot.read(view, new FileSnapshot.SettingsCache(), file));
+                transactions.run(view -> FileSnapshot.read(view, new FileSnapshot.SettingsCache(), file));
         boolean nameIsTaken = snapshot.settings().shared() != wanted.shared() && publicFiles.isNameTaken(file);
         boolean needsApproval =
                 snapshot.environment().approvals() > 0 && new SettingsEdit(snapshot.settings(), wanted).needsApproval();
@@ -230,19 +250,5 @@ public final class SettingsService {
                 if (edit.application().equals(file.application()) && edit.file().equals(file.file())) found.set(true);
         });
         return found.get();
-    }
-
-    private long put(
-            Principal caller,
-            List<Compare> compares,
-            List<Operation> writes,
-            String action,
-            String target,
-            String detail) {
-        List<Operation> audited = new ArrayList<>(writes);
-        audited.add(audit.record(caller.name(), action, target, detail));
-        KeyspaceClient.Done done = reads.run(new Operation.Txn(compares, audited, List.of()));
-        if (done.succeeded()) return done.revision();
-        throw new AttuneException(ErrorCode.CONFLICT, "The settings were modified concurrently. Try again.");
     }
 }

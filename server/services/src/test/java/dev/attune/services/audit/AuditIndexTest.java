@@ -47,7 +47,7 @@ final class AuditIndexTest {
     void labelsAndTimes_findWhatAFullScanFinds_inBothStoredForms_withWrongClocksAndRetention(long seed) {
         Random random = new Random(seed);
         for (int round = 0; round < 24; round++) {
-            if (round == 12) trail.put(ADA, new AuditSettings(false, 700, false));
+            if (round == 12) trail.update(ADA, old -> new AuditSettings(false, 700, false));
             for (int i = 0; i < 8; i++)
                 write(
                         (random.nextInt(10) == 0 ? random.nextInt(24) : round) * HOUR_MILLIS,

@@ -105,7 +105,7 @@ final class AuditTrailTest {
     @ValueSource(ints = {0, 40, 150})
     void oldestRecords_areRemovedAndTheRestStaysAChain(int copied) {
         record(copied);
-        trail.put(ADA, new AuditSettings(false, 100, false));
+        trail.update(ADA, old -> new AuditSettings(false, 100, false));
         trail.seal();
         trail.trim();
 
@@ -140,7 +140,7 @@ final class AuditTrailTest {
     @Test
     void noRecordIsCopied_andRetentionRemovesRecordsAndPages() {
         record(0);
-        trail.put(ADA, new AuditSettings(false, 5, false));
+        trail.update(ADA, old -> new AuditSettings(false, 5, false));
         trail.seal();
         trail.trim();
 
@@ -172,7 +172,7 @@ final class AuditTrailTest {
     void recordsFromWrongClocks_areScannedAndChainedOnce_whileOthersAppendAndTrim(long seed) {
         Random random = new Random(seed);
         record(40);
-        trail.put(ADA, new AuditSettings(false, 300, false));
+        trail.update(ADA, old -> new AuditSettings(false, 300, false));
         long written = 151;
         for (int round = 0; round < 60; round++) {
             CompletableFuture<Void> other =

@@ -396,16 +396,18 @@ final class ServicesTest {
         matrix.row("SettingsService.file/5", Set.of(Verb.READ), by -> settings.file(by, "prod", "orders", "a", NOW));
         matrix.row("SettingsService.files/4", Permission.KNOWN, by -> settings.files(by, "prod", "orders", NOW));
         matrix.row(
-                "SettingsService.put/5",
+                "SettingsService.update/3",
                 Set.of(Verb.EDIT, Verb.RELEASE),
-                by -> settings.put(by, "prod", "orders", "a", FileSettings.NONE));
+                by -> settings.update(by, FILE, old -> old));
         matrix.row(
                 "SettingsService.requireAllowed/3",
                 Set.of(Verb.EDIT, Verb.RELEASE),
                 by -> settings.requireAllowed(by, FILE, FileSettings.NONE));
         matrix.row("SettingsService.environment/2", Set.of(Verb.READ), by -> settings.environment(by, "prod"));
         matrix.row(
-                "SettingsService.put/3", Set.of(Verb.ADMIN), by -> settings.put(by, "prod", EnvironmentSettings.NONE));
+                "SettingsService.updateEnvironment/3",
+                Set.of(Verb.ADMIN),
+                by -> settings.updateEnvironment(by, "prod", old -> EnvironmentSettings.NONE));
     }
 
     private void subscriptions(SubscriptionService subscriptions) {
@@ -463,11 +465,11 @@ final class ServicesTest {
         matrix.row("GroupService.put/4", admin, by -> groups.put(by, "team", List.of(), List.of()));
         matrix.row("GroupService.remove/2", admin, by -> groups.remove(by, "team"));
         matrix.row("AuditTrail.settings/1", admin, trail::settings);
-        matrix.row("AuditTrail.put/2", admin, by -> trail.put(by, AuditSettings.DEFAULT));
+        matrix.row("AuditTrail.update/2", admin, by -> trail.update(by, old -> AuditSettings.DEFAULT));
         matrix.row("AuditTrail.list/4", admin, by -> trail.list(by, AuditTrail.Criteria.ALL, 0, 10));
         matrix.row("AuditTrail.verify/1", admin, trail::verify);
         matrix.row("HistoryCompactor.settings/1", admin, history::settings);
-        matrix.row("HistoryCompactor.put/2", admin, ServiceMatrix.run(by -> history.put(by, HistorySettings.DEFAULT)));
+        matrix.row("HistoryCompactor.update/2", admin, by -> history.update(by, old -> HistorySettings.DEFAULT));
         matrix.row("HistoryCompactor.forget/1", admin, history::forget);
     }
 

@@ -102,7 +102,10 @@ final class CrashDetectorTest {
     void release() {
         files.publish(ADMIN, SHARED, Bytes.utf8("mb=1"), WHY);
         new SettingsService(store, new Audit(clock))
-                .put(ADMIN, "prod", "infra", SHARED.file(), new FileSettings(true, "", List.of(), ""));
+                .update(
+                        ADMIN,
+                        new Coordinate("prod", "infra", "default", SHARED.file()),
+                        old -> new FileSettings(true, "", List.of(), ""));
         files.publish(
                 ADMIN,
                 new Coordinate("prod", "orders", "default", "a.properties"),

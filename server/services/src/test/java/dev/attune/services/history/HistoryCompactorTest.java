@@ -63,7 +63,7 @@ final class HistoryCompactorTest {
 
     @Test
     void manyRevisions_areForgottenBeforeTheirTime() {
-        history.put(ADA, new HistorySettings(60, 100));
+        history.update(ADA, old -> new HistorySettings(60, 100));
         long old = put(10);
         put(99);
         history.trim();
@@ -74,7 +74,7 @@ final class HistoryCompactorTest {
 
     @Test
     void withoutRoom_historyIsStillForgotten() {
-        history.put(ADA, new HistorySettings(60, 5));
+        history.update(ADA, old -> new HistorySettings(60, 5));
         long last = put(10);
         keyspace.fill();
 

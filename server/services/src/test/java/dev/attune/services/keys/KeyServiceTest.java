@@ -83,7 +83,7 @@ final class KeyServiceTest {
 
     @Test
     void eachChange_hasItsRecordAtItsOwnRevision_andItsResultUnchanged() {
-        trail.put(Callers.administrator("root"), new AuditSettings(true, 0, false));
+        trail.update(Callers.administrator("root"), old -> new AuditSettings(true, 0, false));
 
         CommandResult put = write(new Operation.Put(KEY, Bytes.utf8("1"), 0, true, false, false));
         CommandResult txn = write(new Operation.Txn(
@@ -112,7 +112,7 @@ final class KeyServiceTest {
 
     @Test
     void refusedCompare_changesNothingAndTakesNoRevision() {
-        trail.put(Callers.administrator("root"), new AuditSettings(true, 0, false));
+        trail.update(Callers.administrator("root"), old -> new AuditSettings(true, 0, false));
         trail.seal();
         long before = store.revision();
 

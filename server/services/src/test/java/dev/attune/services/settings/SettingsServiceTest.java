@@ -10,6 +10,7 @@ import dev.attune.config.change.ChangeState;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -35,9 +36,9 @@ final class SettingsServiceTest {
             SettingsService settings = new SettingsService(
                     new KeyspaceClient(new RacingKeyspace(store, submit)), new Audit(Clock.systemUTC()));
 
-            for (String error : List.of("modified concurrently", "requires approvals"))
-                assertThatThrownBy(() -> settings.put(publisher, "prod", "orders", "a.yaml", publicFile))
-                        .hasMessageContaining(error);
+            assertThatThrownBy(() -> settings.update(
+                            publisher, new Coordinate("prod", "orders", "default", "a.yaml"), old -> publicFile))
+                    .hasMessageContaining("requires approvals");
         }
     }
 

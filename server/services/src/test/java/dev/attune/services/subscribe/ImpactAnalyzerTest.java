@@ -95,12 +95,10 @@ final class ImpactAnalyzerTest {
 
     private void share(String application, String file) {
         new SettingsService(new KeyspaceClient(keyspace), new Audit(Clock.systemUTC()))
-                .put(
+                .update(
                         Callers.administrator("ada"),
-                        "prod",
-                        application,
-                        file,
-                        new FileSettings(true, "", List.of(), ""));
+                        new Coordinate("prod", application, "default", file),
+                        old -> new FileSettings(true, "", List.of(), ""));
     }
 
     private void put(String application, String file, String content) {

@@ -455,7 +455,7 @@ final class FilePreparer {
         return reads.one(FileKeys.release(file, number), level).map(StoredRelease::decode);
     }
 
-    private static FileSettings merge(FileSettings stored, @Nullable DesiredSettings desired) {
+    static FileSettings merge(FileSettings stored, @Nullable DesiredSettings desired) {
         if (desired == null) return stored;
         return FileRequests.checked(() -> new FileSettings(
                 Objects.requireNonNullElse(desired.shared(), stored.shared()),

@@ -175,7 +175,7 @@ record PreparedFile(
     /** Stores the settings unless they need an approval, and returns what remains to be done. */
     PreparedFile storeSettings(SettingsService service, Principal caller, EnvironmentSettings rules) {
         if (!changesSettings() || needsApprovalForSettings(rules)) return this;
-        service.put(caller, file.environment(), file.application(), file.file(), settings);
+        service.update(caller, file, now -> FilePreparer.merge(now, desired.settings()));
         return withoutSettings();
     }
 

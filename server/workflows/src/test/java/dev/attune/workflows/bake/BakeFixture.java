@@ -184,7 +184,8 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
     }
 
     void setBake(BakeSettings bake) {
-        settings.put(ADA, "prod", new EnvironmentSettings(0, null, 0, 0, null, false, null, null, null, bake));
+        settings.updateEnvironment(
+                ADA, "prod", old -> new EnvironmentSettings(0, null, 0, 0, null, false, null, null, null, bake));
     }
 
     void protect() {
@@ -193,7 +194,8 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
 
     void protect(List<String> untestedKeys) {
         var delivery = new DeliveryDefaults(null, 2, true, Map.of("orders", untestedKeys));
-        settings.put(ADA, "prod", new EnvironmentSettings(0, null, 0, 0, null, false, delivery, null, null, null));
+        settings.updateEnvironment(
+                ADA, "prod", old -> new EnvironmentSettings(0, null, 0, 0, null, false, delivery, null, null, null));
     }
 
     long set(Principal author, String key, String value) {

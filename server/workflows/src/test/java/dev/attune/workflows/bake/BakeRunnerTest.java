@@ -309,7 +309,10 @@ final class BakeRunnerTest {
     void sharedFile_bakesInEachImporter_andIsUndoneOnce() {
         Coordinate shared = new Coordinate("prod", "infra", "default", "db.properties");
         leader.files.publish(ADA, shared, Bytes.utf8("url=a\n"), WHY);
-        leader.settings.put(ADA, "prod", "infra", shared.file(), new FileSettings(true, "", List.of(), ""));
+        leader.settings.update(
+                ADA,
+                new Coordinate("prod", "infra", "default", shared.file()),
+                old -> new FileSettings(true, "", List.of(), ""));
         for (String each : List.of("billing", "mail")) {
             leader.files.publish(
                     ADA,
@@ -361,7 +364,10 @@ final class BakeRunnerTest {
     void importerWithoutAnInstance_causesNoUndo() {
         Coordinate shared = new Coordinate("prod", "infra", "default", "db.properties");
         leader.files.publish(ADA, shared, Bytes.utf8("url=a\n"), WHY);
-        leader.settings.put(ADA, "prod", "infra", shared.file(), new FileSettings(true, "", List.of(), ""));
+        leader.settings.update(
+                ADA,
+                new Coordinate("prod", "infra", "default", shared.file()),
+                old -> new FileSettings(true, "", List.of(), ""));
         leader.set(ADA, "attune.import", "infra/db.properties");
         leader.connected.clear();
         leader.setBake(UNDO);

@@ -200,7 +200,7 @@ final class HistoryServiceTest {
         for (int i = 1; i <= 4; i++) put("v=" + i, byPerson());
         long oldest = listAll("", 0).get(3).revision();
         run(List.of(WriteResult.of(WriteResult.Outcome.RELEASED, "").store(oldest)));
-        trail.put(ADMIN, new AuditSettings(false, 2, false));
+        trail.update(ADMIN, old -> new AuditSettings(false, 2, false));
         trail.seal();
         assertThat(readPage("", 0, Long.MAX_VALUE).retainedSince()).isNull();
 

@@ -9,6 +9,7 @@ import dev.attune.model.kv.OperationResult;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.rollout.agent.Agent;
+import dev.attune.rollout.agent.ClientTraits;
 import dev.attune.rollout.agent.InstanceWrite;
 import dev.attune.rollout.agent.PendingDirective;
 import dev.attune.rollout.coordinate.Coordinator;
@@ -188,7 +189,7 @@ final class RolloutPropertyTest {
 
         private void connect(InstanceRef instance) {
             subscriptions.put(++named, instance);
-            nodes.get((int) (named % 2)).subscribed(named, "prod", instance);
+            nodes.get((int) (named % 2)).subscribed(named, "prod", instance, ClientTraits.PLAIN);
         }
 
         private void disconnect(long subscription) {

@@ -21,7 +21,7 @@ public final class ProtectedWrites {
     /** Marks the {@code OVERLOADED} response of a write that waits for its turn. That can take minutes. */
     public static final String QUEUED_HEADER = "Attune-Queued";
 
-    /** Starts the message of that response. Clients and nodes up to 07348159 do not know the header, so it must not change. */
+    /** Starts the message of that response. */
     public static final String WAITS = "An earlier write is being tested on a canary";
 
     /** The kind of the rules that say what each application gets. */

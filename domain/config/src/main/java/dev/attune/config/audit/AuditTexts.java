@@ -47,6 +47,7 @@ public final class AuditTexts {
                         "",
                         findRollout(records),
                         true,
+                        null,
                         null)));
     }
 

@@ -32,18 +32,6 @@ public record WriteRecord(
     /** The author of the automatic undo. No user or token can have a name with a colon. */
     public static final String UNDO_AUTHOR = "attune:bake-time";
 
-    /** Creates a record without checks. */
-    public WriteRecord(
-            String environment,
-            long timeMillis,
-            String message,
-            String change,
-            long rollout,
-            boolean awaited,
-            @Nullable List<Edit> files) {
-        this(environment, timeMillis, message, change, rollout, awaited, files, null);
-    }
-
     public WriteRecord withoutFiles() {
         return new WriteRecord(environment, timeMillis, message, change, rollout, awaited, null, checks);
     }

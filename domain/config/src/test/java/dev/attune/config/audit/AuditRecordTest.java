@@ -39,6 +39,6 @@ final class AuditRecordTest {
     private static Bytes encode(String who, Edit... edits) {
         return AuditRecord.setWrite(
                 AuditRecord.of(1, "u", who, "file.publish", DECOY, DECOY).encode(),
-                new WriteRecord("other", 1, DECOY, "", 0, false, List.of(edits)));
+                new WriteRecord("other", 1, DECOY, "", 0, false, List.of(edits), null));
     }
 }

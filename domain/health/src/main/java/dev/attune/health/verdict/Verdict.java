@@ -19,9 +19,4 @@ public enum Verdict {
     public boolean rollsBack() {
         return this == FAST_FAIL || this == REGRESSION;
     }
-
-    /** Returns the more severe of two verdicts. */
-    public static Verdict worst(Verdict a, Verdict b) {
-        return a.compareTo(b) >= 0 ? a : b;
-    }
 }

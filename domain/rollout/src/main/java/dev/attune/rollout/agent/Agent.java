@@ -119,11 +119,6 @@ public final class Agent {
      *
      * @param subscription an id that is unique on this node
      */
-    public void subscribed(long subscription, String environment, InstanceRef instance) {
-        subscribed(subscription, environment, instance, ClientTraits.PLAIN);
-    }
-
-    /** Adds a subscription whose client may understand the directives for restarts. */
     public void subscribed(long subscription, String environment, InstanceRef instance, ClientTraits traits) {
         Local local = byInstance.computeIfAbsent(new Name(environment, instance), Local::new);
         Subscription added = new Subscription(subscription, local, traits, rollouts.revision());

@@ -16,9 +16,6 @@ import java.util.Set;
  */
 public record ReleaseEffect(
         ConfigUpdate before, ConfigUpdate after, boolean voted, boolean merged, Set<String> withPlaceholders) {
-    public ReleaseEffect(ConfigUpdate before, ConfigUpdate after, boolean voted) {
-        this(before, after, voted, false, Set.of());
-    }
 
     public boolean isEmpty() {
         return after.files().isEmpty() && after.removed().isEmpty();

@@ -13,12 +13,4 @@ import java.util.Set;
  * @param down those of the nodes that have failed to respond before. A write waits only for the applications that they have announced
  */
 public record VoterRoster(
-        Map<String, Set<String>> nodes, Set<String> applications, Set<String> unreachable, Set<String> down) {
-    public VoterRoster(Map<String, Set<String>> nodes, Set<String> applications, Set<String> unreachable) {
-        this(nodes, applications, unreachable, Set.of());
-    }
-
-    public VoterRoster(Map<String, Set<String>> nodes, Set<String> applications) {
-        this(nodes, applications, Set.of());
-    }
-}
+        Map<String, Set<String>> nodes, Set<String> applications, Set<String> unreachable, Set<String> down) {}

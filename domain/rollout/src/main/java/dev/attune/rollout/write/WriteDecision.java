@@ -55,11 +55,6 @@ public final class WriteDecision {
         this.startMillis = nowMillis;
     }
 
-    /** Creates the decision of a write that every application in its scope reads. */
-    public WriteDecision(WriteTimeouts timeouts, Set<String> seen, long nowMillis) {
-        this(timeouts, seen, any -> true, nowMillis);
-    }
-
     /** Records the roster. Call it first, and again while the vote lasts: the instances of a node that has failed connect to the others. */
     public void listed(VoterRoster roster) {
         announced = roster.applications();

@@ -95,16 +95,16 @@ final class AgentTest {
 
     @Test
     void a_target_is_asked_once_on_each_subscription() {
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         begin(InstanceState.OFFERED, Phase.CAN_COMMIT);
         assertThat(agent.due())
                 .containsExactly(new PendingDirective(1, new Directive(Directive.Kind.PREPARE, 7, 2, recordRevision)));
         assertThat(agent.due()).isEmpty();
 
-        agent.subscribed(2, "prod", ONE);
+        agent.subscribed(2, "prod", ONE, ClientTraits.PLAIN);
         assertThat(due()).containsExactly("2 PREPARE 2");
         agent.unsubscribed(1);
-        agent.subscribed(3, "prod", ONE);
+        agent.subscribed(3, "prod", ONE, ClientTraits.PLAIN);
         assertThat(due()).as("whoever connects again").containsExactly("3 PREPARE 2");
     }
 
@@ -123,15 +123,15 @@ final class AgentTest {
 
     @Test
     void others_are_asked_nothing() {
-        agent.subscribed(1, "prod", TWO);
-        agent.subscribed(2, "staging", ONE);
+        agent.subscribed(1, "prod", TWO, ClientTraits.PLAIN);
+        agent.subscribed(2, "staging", ONE, ClientTraits.PLAIN);
         begin(InstanceState.OFFERED, Phase.CAN_COMMIT);
         assertThat(agent.due()).isEmpty();
     }
 
     @Test
     void every_phase_asks_those_who_have_not_done_what_it_needs() {
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         begin(InstanceState.OFFERED, Phase.CAN_COMMIT);
         assertThat(due()).containsExactly("1 PREPARE 2");
         answer(1, Answer.Kind.ACCEPTED);
@@ -152,7 +152,7 @@ final class AgentTest {
 
     @Test
     void an_aborted_rollout_asks_to_forget() {
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         begin(InstanceState.PREPARED, Phase.ABORTING);
         assertThat(due()).containsExactly("1 ABORT 2");
         assertThat(answer(1, Answer.Kind.REVERTED)).isTrue();
@@ -162,7 +162,7 @@ final class AgentTest {
     @Test
     void an_instance_that_connects_during_the_rollout_is_asked_at_once() {
         begin(InstanceState.OFFERED, Phase.CAN_COMMIT);
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         assertThat(due()).containsExactly("1 PREPARE 2");
     }
 
@@ -170,14 +170,14 @@ final class AgentTest {
     @DisplayName("R4: an instance that is lost is asked nothing when it returns")
     void a_lost_instance_is_asked_nothing() {
         begin(InstanceState.LOST, Phase.DO_COMMIT);
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         assertThat(due()).isEmpty();
     }
 
     @Test
     @DisplayName("R6: the write holds only while the record stands at the step that was answered")
     void an_answer_becomes_a_write_guarded_by_step_and_state() {
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         begin(InstanceState.OFFERED, Phase.CAN_COMMIT);
         agent.due();
         assertThat(answer(1, Answer.Kind.ACCEPTED)).isTrue();
@@ -198,13 +198,13 @@ final class AgentTest {
 
     @Test
     void what_the_host_has_in_hand_is_not_handed_out_again() {
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         begin(InstanceState.OFFERED, Phase.CAN_COMMIT);
         agent.due();
         answer(1, Answer.Kind.ACCEPTED);
         assertThat(agent.writes(5)).hasSize(1);
         answer(1, Answer.Kind.ACCEPTED);
-        agent.subscribed(2, "prod", TWO);
+        agent.subscribed(2, "prod", TWO, ClientTraits.PLAIN);
         record(record.withTargets(1));
         assertThat(agent.writes(6)).as("other conditions").hasSize(1);
         agent.unsubscribed(2);
@@ -215,7 +215,7 @@ final class AgentTest {
     @Test
     @DisplayName("R6: an answer of another step, to nothing, or of another kind is refused")
     void answers_that_do_not_fit_are_refused() {
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         begin(InstanceState.OFFERED, Phase.CAN_COMMIT);
         assertThat(answer(1, Answer.Kind.ACCEPTED)).as("before it was asked").isFalse();
         agent.due();
@@ -238,7 +238,7 @@ final class AgentTest {
 
     @Test
     void who_refused_once_has_refused() {
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         begin(InstanceState.OFFERED, Phase.CAN_COMMIT);
         agent.due();
         answer(1, Answer.Kind.REJECTED);
@@ -251,7 +251,7 @@ final class AgentTest {
 
     @Test
     void who_went_along_may_take_it_back_until_the_step_is_over() {
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         begin(InstanceState.OFFERED, Phase.CAN_COMMIT);
         agent.due();
         answer(1, Answer.Kind.ACCEPTED);
@@ -263,8 +263,8 @@ final class AgentTest {
 
     @Test
     void several_subscriptions_of_an_instance_have_the_weakest_of_their_answers() {
-        agent.subscribed(1, "prod", ONE);
-        agent.subscribed(2, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
+        agent.subscribed(2, "prod", ONE, ClientTraits.PLAIN);
         begin(InstanceState.OFFERED, Phase.CAN_COMMIT);
         assertThat(due()).containsExactly("1 PREPARE 2", "2 PREPARE 2");
         answer(1, Answer.Kind.ACCEPTED);
@@ -275,8 +275,8 @@ final class AgentTest {
 
     @Test
     void when_the_silent_one_of_two_subscriptions_ends_the_other_decides() {
-        agent.subscribed(1, "prod", ONE);
-        agent.subscribed(2, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
+        agent.subscribed(2, "prod", ONE, ClientTraits.PLAIN);
         begin(InstanceState.OFFERED, Phase.CAN_COMMIT);
         agent.due();
         answer(1, Answer.Kind.ACCEPTED);
@@ -288,7 +288,7 @@ final class AgentTest {
     @DisplayName("R3: who has not accepted the value himself is asked for that before he is to hold it")
     void a_new_process_of_the_same_id_votes_before_it_holds_the_value() {
         begin(InstanceState.ACCEPTED, Phase.PRE_COMMIT);
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         assertThat(due()).containsExactly("1 PREPARE 2");
         assertThat(answer(1, Answer.Kind.PREPARED)).isFalse();
         answer(1, Answer.Kind.ACCEPTED);
@@ -301,7 +301,7 @@ final class AgentTest {
     @Test
     void a_new_process_of_the_same_id_may_refuse() {
         begin(InstanceState.ACCEPTED, Phase.PRE_COMMIT);
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         agent.due();
         answer(1, Answer.Kind.REJECTED);
         assertThat(written()).containsExactly(InstanceState.REJECTED);
@@ -312,8 +312,8 @@ final class AgentTest {
     void a_stage_asks_its_cohort() {
         RolloutPlan plan = Samples.progressive(Strategy.Tolerance.NONE);
         record = RolloutRecord.created(7, plan, Phase.PENDING, 0);
-        agent.subscribed(1, "prod", ONE);
-        agent.subscribed(2, "prod", TWO);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
+        agent.subscribed(2, "prod", TWO, ClientTraits.PLAIN);
         record(record);
         target(ONE, InstanceState.OFFERED);
         target(TWO, InstanceState.OFFERED);
@@ -327,7 +327,7 @@ final class AgentTest {
 
     @Test
     void who_failed_is_asked_to_go_back_once() {
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         begin(InstanceState.FAILED, Phase.DO_COMMIT);
         assertThat(due()).isEmpty();
         phase(Phase.ROLLING_BACK);
@@ -336,13 +336,13 @@ final class AgentTest {
         assertThat(written()).containsExactly(InstanceState.FAILED);
         target(ONE, InstanceState.FAILED);
         agent.unsubscribed(1);
-        agent.subscribed(2, "prod", ONE);
+        agent.subscribed(2, "prod", ONE, ClientTraits.PLAIN);
         assertThat(due()).isEmpty();
     }
 
     @Test
     void ended_rollouts_are_forgotten() {
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         begin(InstanceState.OFFERED, Phase.CAN_COMMIT);
         assertThat(due()).containsExactly("1 PREPARE 2");
         record(record.movedTo(Phase.ABORTED, "", 0));
@@ -390,7 +390,7 @@ final class AgentTest {
     @Test
     void stopBeforeTheRolloutOfAWrite_doesNotSilenceALaterProcess() {
         agent.departed("prod", ONE, Departure.STOPPED, 5);
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         record = RolloutRecord.created(
                 7, Samples.plan(new Strategy.Checked(1, 1, 1, true).afterVote(List.of("orders"))), Phase.PENDING, 6);
         begin(InstanceState.OFFERED, Phase.DO_COMMIT);
@@ -434,7 +434,7 @@ final class AgentTest {
 
     @Test
     void failureJustBeforeAnOrderlyStop_isStored() {
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         begin(InstanceState.PREPARED, Phase.DO_COMMIT);
         due();
         answer(1, Answer.Kind.FAILED);
@@ -447,7 +447,7 @@ final class AgentTest {
 
     @Test
     void failureToStoreTheValue_isWritten_insteadOfAskingAgain() {
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         begin(InstanceState.ACCEPTED, Phase.PRE_COMMIT);
         due();
         answer(1, Answer.Kind.ACCEPTED);
@@ -461,7 +461,7 @@ final class AgentTest {
 
     @Test
     void instanceThatAbstained_doesNotFailForLackOfAValueToStore() {
-        agent.subscribed(1, "prod", ONE);
+        agent.subscribed(1, "prod", ONE, ClientTraits.PLAIN);
         begin(InstanceState.ACCEPTED, Phase.PRE_COMMIT);
 
         agent.answered(1, Answer.abstain(agent.due().get(0).directive(), "it is starting"));

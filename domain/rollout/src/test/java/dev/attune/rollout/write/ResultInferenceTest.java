@@ -93,7 +93,7 @@ final class ResultInferenceTest {
 
     @Test
     void heldBackKeyOfAFileWithImports_doesNotOverturnAVote() {
-        evidence.asked(COMMIT, new ReleaseEffect(createUpdate(1, 2), createUpdate(2, 2), true), WRITE);
+        evidence.asked(COMMIT, new ReleaseEffect(createUpdate(1, 2), createUpdate(2, 2), true, false, Set.of()), WRITE);
         assertThat(evidence.answered(FAILED)).isEmpty();
         report(2, List.of(), List.of(new KeyStatus("size", KeyStatus.Effect.FAILED, KeyStatus.HELD_BACK + "invalid")));
         assertThat(evidence.reported().get(0).findAbstention().orElseThrow()).startsWith("it rejects ");
@@ -135,7 +135,12 @@ final class ResultInferenceTest {
     void failedDeletion_isAFailure() {
         evidence.asked(
                 COMMIT,
-                new ReleaseEffect(createUpdate(1, 1), new ConfigUpdate(10, false, List.of(), List.of(FILE)), false),
+                new ReleaseEffect(
+                        createUpdate(1, 1),
+                        new ConfigUpdate(10, false, List.of(), List.of(FILE)),
+                        false,
+                        false,
+                        Set.of()),
                 WRITE);
         assertThat(evidence.answered(APPLIED)).isEmpty();
         status.put(FILE, new FileState(FILE, 1, false, FAILED.reason(), KeyReport.EMPTY));
@@ -150,7 +155,12 @@ final class ResultInferenceTest {
 
         evidence.asked(
                 COMMIT,
-                new ReleaseEffect(createUpdate(1, 1), new ConfigUpdate(10, false, List.of(), List.of(FILE)), false),
+                new ReleaseEffect(
+                        createUpdate(1, 1),
+                        new ConfigUpdate(10, false, List.of(), List.of(FILE)),
+                        false,
+                        false,
+                        Set.of()),
                 WRITE);
         assertThat(evidence.answered(FAILED)).isEmpty();
         assertThat(evidence.settle(7)).contains(FAILED);
@@ -215,7 +225,10 @@ final class ResultInferenceTest {
     }
 
     private void ask(int layers) {
-        evidence.asked(COMMIT, new ReleaseEffect(createUpdate(1, layers), createUpdate(2, layers), false), WRITE);
+        evidence.asked(
+                COMMIT,
+                new ReleaseEffect(createUpdate(1, layers), createUpdate(2, layers), false, false, Set.of()),
+                WRITE);
     }
 
     private void report(long release, List<KeyStatus> failed, List<KeyStatus> earlier) {

@@ -43,7 +43,7 @@ final class WriteDecisionTest {
     void nodeThatIsDown_isNamedButNotAwaited() {
         ask(here, "orders/a");
         say(here, "orders/a", ACCEPTED);
-        decision.listed(new VoterRoster(Map.of("n2", Set.of()), Set.of()));
+        decision.listed(new VoterRoster(Map.of("n2", Set.of()), Set.of(), Set.of(), Set.of()));
         assertThat(decide(0)).isEqualTo(WAITS);
         decision.listed(new VoterRoster(Map.of("n2", Set.of()), Set.of(), Set.of(), Set.of("n2")));
         assertThat(decide(0)).isEqualTo("PUBLISH");
@@ -207,22 +207,22 @@ final class WriteDecisionTest {
     @Test
     @DisplayName("R13: an announced application is awaited while it may be reconnecting")
     void announcedApplicationWithoutAVoter_isAwaited_andThenNamed() {
-        decision.listed(new VoterRoster(Map.of(), Set.of("orders")));
+        decision.listed(new VoterRoster(Map.of(), Set.of("orders"), Set.of(), Set.of()));
         assertThat(decide(RECONNECTION_MILLIS - 1)).isEqualTo(WAITS);
         assertThat(decide(RECONNECTION_MILLIS)).isEqualTo("PUBLISH no instance has checked the release");
     }
 
     @Test
     void applicationWhoseAnnouncementExpiresDuringTheVote_isStillNamed() {
-        decision.listed(new VoterRoster(Map.of(), Set.of("orders")));
+        decision.listed(new VoterRoster(Map.of(), Set.of("orders"), Set.of(), Set.of()));
         assertThat(decide(0)).isEqualTo(WAITS);
-        decision.listed(new VoterRoster(Map.of(), Set.of()));
+        decision.listed(new VoterRoster(Map.of(), Set.of(), Set.of(), Set.of()));
         assertThat(decide(1)).isEqualTo("PUBLISH no instance has checked the release");
     }
 
     @Test
     void announcedApplicationThatTheWriteDoesNotAffect_isNotAwaited() {
-        decision.listed(new VoterRoster(Map.of(), Set.of("orders")));
+        decision.listed(new VoterRoster(Map.of(), Set.of("orders"), Set.of(), Set.of()));
         ask(here, "orders/a");
         here.drop("orders/a");
         assertThat(decide(0)).isEqualTo("PUBLISH");
@@ -230,7 +230,7 @@ final class WriteDecisionTest {
 
     @Test
     void instanceThatMovesToAnotherNode_countsThere_andThatNodeMustReport() {
-        decision.listed(new VoterRoster(Map.of("n2", Set.of()), Set.of("orders")));
+        decision.listed(new VoterRoster(Map.of("n2", Set.of()), Set.of("orders"), Set.of(), Set.of()));
         ask(here, "orders/a");
         here.disconnected("orders/a");
         assertThat(decide(1_000)).isEqualTo(WAITS);
@@ -249,13 +249,13 @@ final class WriteDecisionTest {
 
     @Test
     void unresponsiveNode_standsForItsAnnouncedInstances() {
-        decision.listed(new VoterRoster(Map.of("n2", Set.of("orders")), Set.of("orders")));
+        decision.listed(new VoterRoster(Map.of("n2", Set.of("orders")), Set.of("orders"), Set.of(), Set.of()));
         assertThat(decide(30_000)).startsWith("REFUSE").contains("the instances on node n2");
     }
 
     @Test
     void unresponsiveNodeWithoutAnnouncements_delaysOnlyBriefly() {
-        decision.listed(new VoterRoster(Map.of("n2", Set.of()), Set.of()));
+        decision.listed(new VoterRoster(Map.of("n2", Set.of()), Set.of(), Set.of(), Set.of()));
         assertThat(decide(0)).isEqualTo(WAITS);
         assertThat(decide(500)).isEqualTo("PUBLISH");
     }
@@ -273,15 +273,15 @@ final class WriteDecisionTest {
 
     @Test
     void applicationOfANodeWithoutALease_isNamedAtOnce_unlessItVotesElsewhere() {
-        decision.listed(new VoterRoster(Map.of(), Set.of(), Set.of("orders", "billing")));
+        decision.listed(new VoterRoster(Map.of(), Set.of(), Set.of("orders", "billing"), Set.of()));
         ask(here, "orders/a");
         say(here, "orders/a", ACCEPTED);
         assertThat(decide(0)).isEqualTo("PUBLISH no instance of billing has checked the release");
     }
 
     private WriteDecision start(WriteTimeouts timeouts) {
-        WriteDecision started = new WriteDecision(timeouts, seen, 0);
-        started.listed(new VoterRoster(Map.of(), Set.of()));
+        WriteDecision started = new WriteDecision(timeouts, seen, any -> true, 0);
+        started.listed(new VoterRoster(Map.of(), Set.of(), Set.of(), Set.of()));
         return started;
     }
 

@@ -36,6 +36,7 @@ import dev.attune.services.pipeline.PreparedWrite;
 import dev.attune.services.pipeline.ReleaseGate;
 import dev.attune.services.pipeline.RequiredChecks;
 import dev.attune.services.rollouts.RepeatedWrites;
+import dev.attune.services.rollouts.WriteEnding;
 import dev.attune.services.rollouts.WriteRollouts;
 import dev.attune.services.subscribe.ProposedWrite;
 import dev.attune.services.votes.LocalVoters;
@@ -96,8 +97,8 @@ public final class CheckedDelivery implements InstanceDelivery {
         this.survey = node.survey;
         this.store = new KeyspaceClient(node.keyspace);
         this.rollouts = new WriteRollouts(store, node.instances, node.audit, node.memory.rollouts(), waiting);
-        this.parts = new CheckedWrite.Parts(
-                store, node.audit, new OpenWrites(store, rollouts), rollouts, new Semaphore(1), new DeliveryMetrics());
+        OpenWrites open = new OpenWrites(store, new WriteEnding(store, node.audit));
+        this.parts = new CheckedWrite.Parts(store, node.audit, open, rollouts, new Semaphore(1), new DeliveryMetrics());
         this.votes = votes.apply(parts, waiting);
         this.turns = new WriteTurns(store, parts.open(), rollouts, waiting, turnMillis);
         this.canaries = new CanaryTurn.Parts(

@@ -29,7 +29,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.outcomes.WriteResults;
-import dev.attune.services.rollouts.WriteRollouts;
+import dev.attune.services.rollouts.WriteEnding;
 import dev.attune.store.WatchEvents;
 import dev.attune.store.WatchSpec;
 import java.util.ArrayList;
@@ -58,14 +58,14 @@ public final class OpenWrites {
 
     private final KeyspaceClient store;
     private final Transactions transactions;
-    private final WriteRollouts rollouts;
+    private final WriteEnding endings;
     // When the leader first saw each record. Only its task uses this.
     private Map<Bytes, Long> seenNanos = Map.of();
 
-    OpenWrites(KeyspaceClient store, WriteRollouts rollouts) {
+    OpenWrites(KeyspaceClient store, WriteEnding endings) {
         this.store = store;
         this.transactions = new Transactions(store);
-        this.rollouts = rollouts;
+        this.endings = endings;
     }
 
     /** Returns the keys of an environment's open writes. Each was created at the revision of its write. */
@@ -129,7 +129,7 @@ public final class OpenWrites {
                 .succeeded()) return true;
         return !steps.shared.isEmpty()
                 && replace(key, (view, write) -> {
-                    Transition.Part unlock = rollouts.planUnlock(view, write);
+                    Transition.Part unlock = endings.planUnlock(view, write);
                     return new Transition.Part(
                             unlock.compares(),
                             Stream.concat(unlock.writes().stream(), Stream.of(result.store(openedRevision)))
@@ -139,17 +139,17 @@ public final class OpenWrites {
 
     /** Passes a write on to a rollout, unless it has ended. */
     void handOver(Bytes key) {
-        replace(key, rollouts::planTakeover);
+        replace(key, (view, write) -> endings.planStart(view, write, Optional.empty()));
     }
 
     /** Passes a write on to a rollout, which needs only the confirmations that this verdict lacks. */
     void handOver(Bytes key, WriteVerdict verdict) {
-        replace(key, (view, write) -> rollouts.planTakeover(view, verdict.narrow(write)));
+        replace(key, (view, write) -> endings.planStart(view, verdict.narrow(write), Optional.empty()));
     }
 
     /** Undoes a write, unless it was handed over, and records it as a rollout that was rolled back. */
     void rollBack(Bytes key, String reason) {
-        replace(key, (view, write) -> rollouts.planRollback(view, write, reason));
+        replace(key, (view, write) -> endings.planStart(view, write, Optional.of(reason)));
     }
 
     private boolean replace(Bytes key, BiFunction<StoreView, RolloutRecord, Transition.Part> planner) {

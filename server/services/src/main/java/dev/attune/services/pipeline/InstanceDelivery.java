@@ -12,29 +12,8 @@ import java.util.function.Function;
 
 /** The part of a delivery that involves the instances. The {@link WritePipeline} calls it on worker threads; the methods block. */
 public interface InstanceDelivery {
-    /** The delivery of a node without instances. */
-    InstanceDelivery NONE = new InstanceDelivery() {
-        @Override
-        public Set<Long> findWritesInFlight(StoreView view, ReleaseGate.AdmittedPlan plan) {
-            return Set.of();
-        }
-
-        @Override
-        public void awaitTurn(StoreView view, ReleaseGate.AdmittedPlan plan) {}
-
-        @Override
-        public void handOverOpenWrite(StoreView view, ReleaseGate.AdmittedPlan plan) {}
-
-        @Override
-        public PreparedWrite prepare(StoreView view, Order order) {
-            return new PreparedWrite(order.plan(), order.plan().toWrites(), DeliveryStatus.NONE);
-        }
-
-        @Override
-        public DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision) {
-            return DryRunVote.NO_VOTERS;
-        }
-    };
+    /** The delivery of a node without instances, which the default methods describe. */
+    InstanceDelivery NONE = new InstanceDelivery() {};
 
     /**
      * A plan, and how to deliver it.
@@ -63,19 +42,21 @@ public interface InstanceDelivery {
     }
 
     /** Returns the rollouts that lock a file of the plan and only deliver an ordinary write. An urgent write replaces them. */
-    Set<Long> findWritesInFlight(StoreView view, ReleaseGate.AdmittedPlan plan);
+    default Set<Long> findWritesInFlight(StoreView view, ReleaseGate.AdmittedPlan plan) {
+        return Set.of();
+    }
 
     /**
      * If the outcome of an ordinary write to one of the files is open, waits for it and ends the attempt. Fails with {@code OVERLOADED} after
      * a few seconds.
      */
-    void awaitTurn(StoreView view, ReleaseGate.AdmittedPlan plan);
+    default void awaitTurn(StoreView view, ReleaseGate.AdmittedPlan plan) {}
 
     /**
      * If a checked write has locked one of the files, gives it a moment to end, hands it over to a rollout, and ends the attempt. A caller
      * that does not wait for its turn then has to deal only with rollouts.
      */
-    void handOverOpenWrite(StoreView view, ReleaseGate.AdmittedPlan plan);
+    default void handOverOpenWrite(StoreView view, ReleaseGate.AdmittedPlan plan) {}
 
     /** Returns the incident that a write of a protected environment may repair. It asks the leader. */
     default Optional<IncidentRepair> findRepair(StoreView view, Order order) {
@@ -83,7 +64,9 @@ public interface InstanceDelivery {
     }
 
     /** Returns the writes of an order, and how to commit them. Writes nothing. */
-    PreparedWrite prepare(StoreView view, Order order);
+    default PreparedWrite prepare(StoreView view, Order order) {
+        return new PreparedWrite(order.plan(), order.plan().toWrites(), DeliveryStatus.NONE);
+    }
 
     /**
      * Starts a rollout when its turn has come, as {@link #prepare} delivers a write. The rollout holds the vote itself.
@@ -97,5 +80,7 @@ public interface InstanceDelivery {
     }
 
     /** Asks the instances about writes that were planned at this revision and will not be committed. */
-    DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision);
+    default DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision) {
+        return DryRunVote.NO_VOTERS;
+    }
 }

@@ -45,31 +45,19 @@ public final class WriteRecords {
 
     /** Records a write that goes through {@link InstanceDelivery}. */
     static List<Operation> attach(List<Operation> operations, PreparedWrite write) {
-        Plan plan = write.plan().unwrap();
         RolloutId rollout = write.writes().rollout();
+        List<Edit> edits = listEdits(write.plan().unwrap(), write.writes(), (file, edit) -> edit);
+        long number = rollout == null ? 0 : rollout.number();
+        boolean awaited = write.committer() != null;
         return attach(
-                operations,
-                describe(
-                        write.plan(),
-                        findChange(operations),
-                        rollout == null ? 0 : rollout.number(),
-                        write.committer() != null,
-                        write.checks(),
-                        listEdits(plan, write.writes(), (file, edit) -> edit)));
+                operations, describe(write.plan(), findChange(operations), number, awaited, write.checks(), edits));
     }
 
     /** Records a write that the instances have refused. */
     public static List<Operation> attachRefused(
             List<Operation> operations, InstanceDelivery.Order order, PlannedWrites writes) {
-        return attach(
-                operations,
-                describe(
-                        order.plan(),
-                        order.change(),
-                        0,
-                        true,
-                        order.checks(),
-                        listEdits(order.plan().unwrap(), writes, WriteRecords::toRefused)));
+        List<Edit> edits = listEdits(order.plan().unwrap(), writes, WriteRecords::toRefused);
+        return attach(operations, describe(order.plan(), order.change(), 0, true, order.checks(), edits));
     }
 
     /** Records the start of a rollout. A restart has no checks. */

@@ -99,10 +99,6 @@ public record RolloutRequest(
         Load load();
 
         /** Returns a source for edits that are released without a change. */
-        static Source of(List<FileEdit> items) {
-            return of(items, false);
-        }
-
         static Source of(List<FileEdit> items, boolean intended) {
             Load load = new Load(items, "", number -> TxnAttachments.NOTHING, intended);
             return () -> load;

@@ -70,17 +70,8 @@ final class TransitionWriter {
 
     /**
      * @param silent returns the affected instances of a rollout that do not vote
+     * @param queue empty if queued rollouts keep their releases
      */
-    TransitionWriter(
-            KeyspaceClient reads,
-            Audit audit,
-            Clock clock,
-            RolloutMetrics metrics,
-            Function<RolloutRecord, Set<InstanceRef>> silent) {
-        this(reads, audit, clock, metrics, silent, Optional.empty());
-    }
-
-    /** @param queue empty if queued rollouts keep their releases */
     TransitionWriter(
             KeyspaceClient reads,
             Audit audit,

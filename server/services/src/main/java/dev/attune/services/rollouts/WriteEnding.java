@@ -37,11 +37,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Plans the transactions that end the delivery of an ordinary write outside the coordinator's steps. Thread-safe; blocks. */
-final class WriteEnding {
+public final class WriteEnding {
     private final Audit audit;
     private final ChangeCompletion changes;
 
-    WriteEnding(KeyspaceClient store, Audit audit) {
+    public WriteEnding(KeyspaceClient store, Audit audit) {
         this.audit = audit;
         this.changes = new ChangeCompletion(store);
     }
@@ -51,7 +51,7 @@ final class WriteEnding {
      *
      * @param failure why the write is rolled back at once; empty if the rollout takes it over
      */
-    Transition.Part planStart(StoreView view, RolloutRecord write, Optional<String> failure) {
+    public Transition.Part planStart(StoreView view, RolloutRecord write, Optional<String> failure) {
         RolloutPlan written = write.plan();
         long number = write.number();
         Map<FileMove, Pointer> current = new LinkedHashMap<>();
@@ -88,7 +88,7 @@ final class WriteEnding {
     }
 
     /** Plans the unlocking of the files of a write that has succeeded. */
-    Transition.Part planUnlock(StoreView view, RolloutRecord write) {
+    public Transition.Part planUnlock(StoreView view, RolloutRecord write) {
         return join(write.plan().files().stream()
                 .map(each -> StoredPointers.planMove(
                         view,

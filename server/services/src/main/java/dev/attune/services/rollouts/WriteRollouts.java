@@ -256,21 +256,6 @@ public final class WriteRollouts {
         return writes.with(end.compares(), end.writes());
     }
 
-    /** Plans the unlocking of the files of a write that has succeeded. */
-    public Transition.Part planUnlock(StoreView view, RolloutRecord write) {
-        return endings.planUnlock(view, write);
-    }
-
-    /** Plans the rollout that takes over a published write.  */
-    public Transition.Part planTakeover(StoreView view, RolloutRecord write) {
-        return endings.planStart(view, write, Optional.empty());
-    }
-
-    /** Plans like {@link #planTakeover}, for a write that is rolled back in the same transaction. */
-    public Transition.Part planRollback(StoreView view, RolloutRecord write, String reason) {
-        return endings.planStart(view, write, Optional.of(reason));
-    }
-
     /** Returns the open outcome of a write that this rollout decides. */
     public DeliveryStatus toOpen(RolloutId id, long revision) {
         return new DeliveryStatus(null, "", new DeliveryStatus.Open(id, millis -> awaitOutcome(id, millis)), revision);

@@ -107,11 +107,6 @@ public final class Secrets {
      * Parses a new content and encrypts what is marked in it. Fails with {@code INVALID_ARGUMENT} as {@link
      * SecretMarks#encrypt} does, and with {@code FAILED_PRECONDITION} when there is a mark and this node has no key.
      */
-    public Document encrypt(Coordinate file, Bytes content) {
-        return encrypt(file, Format.of(file.file()), content);
-    }
-
-    /** Parses and encrypts a new content in a declared format. */
     public Document encrypt(Coordinate file, Format format, Bytes content) {
         AtomicInteger size = new AtomicInteger();
         Set<String> supplied = new HashSet<>();

@@ -153,11 +153,11 @@ final class AuditTrailTest {
     @Test
     void recordOfAWrite_isSetWithoutDecoding_andIsCoveredByTheHash() {
         AuditRecord record = AuditRecord.of(1, "x", "ada", "test", "订单 😀", ",\"write\":{}");
-        WriteRecord files = new WriteRecord("prod", 1, "größer", "", 0, false, List.of());
+        WriteRecord files = new WriteRecord("prod", 1, "größer", "", 0, false, List.of(), null);
         Bytes encoded = AuditRecord.setWrite(AuditRecord.setWrite(record.encode(), files.withoutFiles()), files);
         assertThat(encoded).isEqualTo(record.withWrite(files).encode());
         assertThat(AuditRecord.hasUncheckedWrite(encoded)).isTrue();
-        WriteRecord awaited = new WriteRecord("prod", 1, "\"awaited\":false", "", 0, true, List.of());
+        WriteRecord awaited = new WriteRecord("prod", 1, "\"awaited\":false", "", 0, true, List.of(), null);
         assertThat(AuditRecord.hasUncheckedWrite(record.withWrite(awaited).encode()))
                 .isFalse();
 

@@ -328,7 +328,7 @@ final class CrashDetectorTest {
     private void recordFailedWrite(long startMillis) {
         var edit = new WriteRecord.Edit(SHARED, WriteRecord.Action.RELEASE, 2, 3);
         AuditRecord record = AuditRecord.of(clock.millis(), "x", "ada", "file.publish", SHARED.toString(), "")
-                .withWrite(new WriteRecord("prod", startMillis, "", "", 0, true, List.of(edit)));
+                .withWrite(new WriteRecord("prod", startMillis, "", "", 0, true, List.of(edit), null));
         commit(Operation.Put.of(AuditRecord.key(record.id()), record.encode()));
         long revision = store.one(AuditRecord.key(record.id()), ReadLevel.LINEARIZABLE)
                 .orElseThrow()

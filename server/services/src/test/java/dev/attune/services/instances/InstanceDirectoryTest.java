@@ -240,7 +240,7 @@ final class InstanceDirectoryTest {
         second.connect("b", 2);
         advance(1);
         second.announcer.withdraw().join();
-        assertThat(readRoster(first)).isEqualTo(new VoterRoster(Map.of(), Set.of("orders")));
+        assertThat(readRoster(first)).isEqualTo(new VoterRoster(Map.of(), Set.of("orders"), Set.of(), Set.of()));
 
         presence = VoterPresence.NONE;
         Node restarted = new Node("n2");
@@ -257,9 +257,9 @@ final class InstanceDirectoryTest {
         second.connect("b", 1);
         advance(1);
         nodes.remove("n2");
-        assertThat(readRoster(first)).isEqualTo(new VoterRoster(Map.of(), Set.of("orders")));
+        assertThat(readRoster(first)).isEqualTo(new VoterRoster(Map.of(), Set.of("orders"), Set.of(), Set.of()));
         expireLease("n2");
-        assertThat(readRoster(first)).isEqualTo(new VoterRoster(Map.of(), Set.of()));
+        assertThat(readRoster(first)).isEqualTo(new VoterRoster(Map.of(), Set.of(), Set.of(), Set.of()));
     }
 
     @Test
@@ -268,14 +268,14 @@ final class InstanceDirectoryTest {
         second.connect("b", 1);
         advance(1);
         expireLease("n2");
-        assertThat(readRoster(first)).isEqualTo(new VoterRoster(Map.of(), Set.of(), Set.of("orders")));
+        assertThat(readRoster(first)).isEqualTo(new VoterRoster(Map.of(), Set.of(), Set.of("orders"), Set.of()));
     }
 
     @Test
     void instancesThatDoNotVote_areNotExpected() {
         second.directory.local().joined(ADA, InstanceSpec.of("b", "prod", "orders"), Set.of(), false);
         advance(1);
-        assertThat(readRoster(first)).isEqualTo(new VoterRoster(Map.of("n2", Set.of()), Set.of()));
+        assertThat(readRoster(first)).isEqualTo(new VoterRoster(Map.of("n2", Set.of()), Set.of(), Set.of(), Set.of()));
     }
 
     private static VoterRoster readRoster(Node node) {

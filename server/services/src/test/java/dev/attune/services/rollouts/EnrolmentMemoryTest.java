@@ -28,6 +28,7 @@ import dev.attune.services.keyspace.StoreKeyspace;
 import dev.attune.store.Command;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -54,7 +55,8 @@ final class EnrolmentMemoryTest {
             instances
                     .local()
                     .joined(Callers.administrator("ada"), InstanceSpec.of("i" + i, "prod", "orders"), Set.of(), true);
-        var writer = new TransitionWriter(reads, new Audit(clock), clock, new RolloutMetrics(), record -> Set.of());
+        var writer = new TransitionWriter(
+                reads, new Audit(clock), clock, new RolloutMetrics(), record -> Set.of(), Optional.empty());
         var host = new RolloutController.Host(
                 lane::add, Runnable::run, clock, () -> nowMillis, () -> {}, () -> {}, ended -> {}, memory);
         controller = new RolloutController(

@@ -59,7 +59,8 @@ public final class SteppedRollouts {
         this.instances = instances;
         this.reads = reads;
         this.clock = clock;
-        this.writer = new TransitionWriter(reads, audit, clock, new RolloutMetrics(), record -> Set.of());
+        this.writer =
+                new TransitionWriter(reads, audit, clock, new RolloutMetrics(), record -> Set.of(), Optional.empty());
     }
 
     /** Lets some instances refuse the releases of some rollouts, which the condition gets as a number and an id. */

@@ -29,6 +29,7 @@ import dev.attune.services.keyspace.StoreKeyspace;
 import dev.attune.store.Command;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -75,7 +76,8 @@ final class TransitionWriterTest {
 
     private static TransitionWriter createWriter(KeyspaceClient reads) {
         Clock clock = Clock.systemUTC();
-        return new TransitionWriter(reads, new Audit(clock), clock, new RolloutMetrics(), record -> Set.of());
+        return new TransitionWriter(
+                reads, new Audit(clock), clock, new RolloutMetrics(), record -> Set.of(), Optional.empty());
     }
 
     @Test

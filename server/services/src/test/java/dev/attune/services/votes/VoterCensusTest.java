@@ -22,7 +22,7 @@ final class VoterCensusTest implements VoterCensus.Members {
     private static final InstanceScope ORDERS = new InstanceScope("prod", "orders");
     private static final Count NOBODY = new Count(Set.of(), Set.of());
     private static final Count SILENT = new Count(Set.of(), Set.of("n2"));
-    private static final VoterRoster UNANNOUNCED = new VoterRoster(Map.of(), Set.of());
+    private static final VoterRoster UNANNOUNCED = new VoterRoster(Map.of(), Set.of(), Set.of(), Set.of());
 
     private final Set<InstanceScope> voters = new HashSet<>();
     private final Queue<Runnable> responses = new ConcurrentLinkedQueue<>();
@@ -73,7 +73,8 @@ final class VoterCensusTest implements VoterCensus.Members {
         responses.remove().run();
 
         assertThat(here.predictEmpty()).isEqualTo(NOBODY);
-        assertThat(here.complete(UNANNOUNCED)).isEqualTo(new VoterRoster(Map.of("n2", Set.of()), Set.of()));
+        assertThat(here.complete(UNANNOUNCED))
+                .isEqualTo(new VoterRoster(Map.of("n2", Set.of()), Set.of(), Set.of(), Set.of()));
     }
 
     @Test

@@ -29,20 +29,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A write that a {@link WriteFeed} has found, with what the history knows of it. Each method reads a view. Immutable. */
-public final class TracedWrite {
-    private final String environment;
-    private final AuditedWrite write;
-    private final RolloutIndexCache rollouts;
-
-    TracedWrite(String environment, AuditedWrite write, RolloutIndexCache rollouts) {
-        this.environment = environment;
-        this.write = write;
-        this.rollouts = rollouts;
-    }
-
-    public String environment() {
-        return environment;
-    }
+public record TracedWrite(String environment, AuditedWrite write, RolloutIndexCache rollouts) {
 
     public long revision() {
         return write.revision();

@@ -179,7 +179,7 @@ final class HistoryServiceTest {
     private long startRollout() {
         var edit = new WriteRecord.Edit(FILE, WriteRecord.Action.RELEASE, 0, 1);
         AuditRecord record = AuditRecord.of(1, "x", "ada", "rollout.start", "prod/1", "")
-                .withWrite(new WriteRecord("prod", 1, "", "", 1, true, List.of(edit)));
+                .withWrite(new WriteRecord("prod", 1, "", "", 1, true, List.of(edit), null));
         run(List.of(Operation.Put.of(AuditRecord.key(record.id()), record.encode())));
         long revision = keyspace.revision();
         trail.seal();

@@ -45,7 +45,7 @@ final class SimPoll {
         this.node = node;
         number = SimFile.FIRST_WRITE + world.nextNumber();
         proposal = new SimVoteRound.Proposal(release, world.log.revision());
-        decision = new WriteDecision(WriteTimeouts.of(VOTE_MILLIS, false), seenApplications, world.now());
+        decision = new WriteDecision(WriteTimeouts.of(VOTE_MILLIS, false), seenApplications, any -> true, world.now());
     }
 
     long number() {
@@ -78,7 +78,7 @@ final class SimPoll {
             applications.addAll(announced);
             if (!each.equals(node)) others.put(each.name(), announced);
         }
-        return new VoterRoster(others, applications);
+        return new VoterRoster(others, applications, Set.of(), Set.of());
     }
 
     private VotingNode findNode(String name) {

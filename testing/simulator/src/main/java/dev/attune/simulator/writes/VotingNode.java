@@ -4,6 +4,7 @@ import dev.attune.model.kv.Event;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
 import dev.attune.rollout.agent.Agent;
+import dev.attune.rollout.agent.ClientTraits;
 import dev.attune.rollout.agent.InstanceWrite;
 import dev.attune.rollout.agent.PendingDirective;
 import dev.attune.rollout.record.ActiveRollouts;
@@ -133,7 +134,7 @@ final class VotingNode {
         lostMillis.remove(session.instance().application());
         session.catchUp();
         rounds.values().forEach(each -> each.join(session));
-        agent.subscribed(session.id(), SimFile.ENVIRONMENT, session.instance());
+        agent.subscribed(session.id(), SimFile.ENVIRONMENT, session.instance(), ClientTraits.PLAIN);
         runAgent();
     }
 

@@ -68,7 +68,7 @@ enum WriteMutant implements WriteParts {
     VOTERS_FORGOTTEN_AT_RESTART(Violation.Kind.VOTE_SKIPPED) {
         @Override
         public VoterRoster readRoster(VoterRoster stored) {
-            return new VoterRoster(stored.nodes(), Set.of());
+            return new VoterRoster(stored.nodes(), Set.of(), Set.of(), Set.of());
         }
     },
     /** An urgent write of another key carries along the value of an open write. */

@@ -125,7 +125,7 @@ class DailyWorkScenariosTest {
                         .start(
                                 "prod",
                                 new RolloutRequest(stages, "", "", 20_000, RolloutRequest.Taken.REFUSE, ""),
-                                RolloutRequest.Source.of(List.of(edit)),
+                                RolloutRequest.Source.of(List.of(edit), false),
                                 "ana");
             }
             case ROLLBACK -> {

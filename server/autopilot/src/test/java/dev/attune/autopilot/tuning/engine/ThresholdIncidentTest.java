@@ -139,7 +139,7 @@ class ThresholdIncidentTest {
                 .start(
                         "prod",
                         new RolloutRequest(stages, "", "", 20_000, RolloutRequest.Taken.REFUSE, ""),
-                        RolloutRequest.Source.of(List.of(edit)),
+                        RolloutRequest.Source.of(List.of(edit), false),
                         "ana");
 
         fixture.signals.level("heap", 0.9);

@@ -29,6 +29,10 @@ public final class Preconditions {
         return route.headers(ApiHeader.IF_MATCH, ApiHeader.IF_NONE_MATCH);
     }
 
+    private static boolean isDeclared(Request request) {
+        return request.route().contract().headers().contains(ApiHeader.IF_MATCH);
+    }
+
     /** Returns the tag of a content, without quotes. */
     public static String tagOf(Bytes content) {
         return CONTENT + Digests.sha256(content).substring(0, DIGITS);
@@ -36,8 +40,10 @@ public final class Preconditions {
 
     /** Returns whether a request names a content, rather than a release. */
     public static boolean namesContent(Request request) {
-        return request.ifMatch().stream().flatMap(each -> each.tags().stream()).anyMatch(each -> each.text()
-                .startsWith(CONTENT));
+        return isDeclared(request)
+                && request.ifMatch().stream()
+                        .flatMap(each -> each.tags().stream())
+                        .anyMatch(each -> each.text().startsWith(CONTENT));
     }
 
     /**
@@ -46,9 +52,12 @@ public final class Preconditions {
      * @param current null if the thing does not exist
      */
     public static void require(@Nullable String current) {
-        RequestIdentity.findRequest()
-                .filter(each -> each.route().contract().headers().contains(ApiHeader.IF_MATCH))
-                .ifPresent(each -> require(each, current));
+        RequestIdentity.findRequest().filter(Preconditions::isDeclared).ifPresent(each -> require(each, current));
+    }
+
+    /** Works like {@link #require(String)} for a route whose requests may name a release instead, which is checked elsewhere. */
+    public static void requireIfNamed(String content) {
+        if (RequestIdentity.findRequest().filter(Preconditions::namesContent).isPresent()) require(content);
     }
 
     /** @param current null if the thing does not exist */

@@ -11,6 +11,7 @@ import dev.attune.rollout.plan.Strategy;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.files.DeclaredValues;
+import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.TunedKey;
 import dev.attune.services.imports.ReferenceBinder;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -80,6 +81,15 @@ public final class WritePipeline {
             FileEdit edit, ReleaseMetadata metadata, List<Operation> attached, @Nullable WriteStrategy strategy) {
         return transactions.runOptimistically(
                 view -> commit(view, planOne(view, List.of(edit), metadata, attached, strategy)));
+    }
+
+    /** Works like {@link #write}, but each attempt first passes the file to a check, which throws to refuse the edit. */
+    public PublishResult writeIf(
+            Consumer<FileSnapshot> check, FileEdit edit, ReleaseMetadata metadata, @Nullable WriteStrategy strategy) {
+        return transactions.runOptimistically(view -> {
+            check.accept(admitter.read(view, edit.file()));
+            return commit(view, planOne(view, List.of(edit), metadata, List.of(), strategy));
+        });
     }
 
     /**

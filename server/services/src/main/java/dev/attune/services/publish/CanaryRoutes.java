@@ -34,7 +34,7 @@ import java.util.Map;
  */
 public final class CanaryRoutes implements Routes {
     private static final String RULES = FileRequests.FILE + "/gray";
-    private static final String RULE = RULES + "/{rule}";
+    static final String RULE = RULES + "/{rule}";
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -54,6 +54,7 @@ public final class CanaryRoutes implements Routes {
                 .needs(Verb.READ)
                 .returns(200, GrayRuleList.class)
                 .headers(ApiHeader.REVISION)
+                .headers(ApiHeader.ETAG)
                 .summary("The gray rules of a file in the order they are looked at."));
         table.add(
                 WriteRequests.publishing(
@@ -83,7 +84,9 @@ public final class CanaryRoutes implements Routes {
     private Reply list(Request request) {
         FileView view = files.read(request.principal(), FileRequests.coordinate(request), ReadLevel.of(request));
         var rules = view.pointer().gray().stream().map(CanaryRoutes::toEntry).toList();
-        return Reply.json(200, new GrayRuleList(view.pointer().stable(), rules)).revision(view.revision());
+        return Reply.json(200, new GrayRuleList(view.pointer().stable(), rules))
+                .revision(view.revision())
+                .tag(CanaryService.tagOf(view.pointer()));
     }
 
     private static GrayRuleList.Entry toEntry(GrayRule rule) {

@@ -3,8 +3,11 @@ package dev.attune.services.publish;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.config.release.GrayDraft;
+import dev.attune.config.release.Pointer;
+import dev.attune.http.Preconditions;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.services.keyspace.EditedValue;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PublishResult;
@@ -60,10 +63,16 @@ public final class CanaryService {
     private PublishResult write(Principal caller, FileEdit edit, WriteOptions options) {
         boolean mayReadSecrets =
                 edit instanceof FileEdit.PutCanary && caller.rights().allows(Verb.READ_SECRET, edit.file());
-        return pipeline.write(
+        return pipeline.writeIf(
+                file -> Preconditions.requireIfNamed(
+                        file.pointer().map(CanaryService::tagOf).orElse("")),
                 edit,
                 options.toMetadata(caller, edit.file(), clock).withMayReadSecrets(mayReadSecrets),
-                List.of(),
                 options.strategy());
+    }
+
+    /** Returns one tag for all rules and the current release, on which their order and their contents depend. */
+    static String tagOf(Pointer pointer) {
+        return EditedValue.tagOf(List.of(pointer.stable(), pointer.gray()));
     }
 }

@@ -66,6 +66,8 @@ final class WriteRequests {
         Optional<EntityTags> match = request.ifMatch();
         Optional<EntityTags> noneMatch = request.ifNoneMatch();
         if (match.isEmpty() && noneMatch.isEmpty()) return options;
+        // CanaryService checks the tag of the rules.
+        if (request.route().path().startsWith(CanaryRoutes.RULE) && Preconditions.namesContent(request)) return options;
         if (match.isEmpty() && noneMatch.get().any()) return options.onto(0);
         if (noneMatch.isEmpty() && match.get().onlyNumber().isPresent())
             return options.onto(match.get().onlyNumber().getAsLong());

@@ -6,12 +6,15 @@ import dev.attune.api.catalog.CatalogInfo;
 import dev.attune.api.catalog.CatalogRequest;
 import dev.attune.api.catalog.CatalogSettings;
 import dev.attune.api.catalog.ErasureSummary;
+import dev.attune.http.ApiHeader;
+import dev.attune.http.Preconditions;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.services.files.FileRequests;
+import dev.attune.services.keyspace.EditedValue;
 import java.util.Locale;
 import java.util.function.Function;
 
@@ -39,16 +42,19 @@ public final class CatalogRoutes implements Routes {
                         SETTINGS,
                         Permission.KNOWN,
                         "getCatalogSettings",
-                        request -> ok(service.readSettings(request.principal())))
+                        request -> toReply(service.readSettings(request.principal())))
                 .returns(200, CatalogSettings.class)
+                .headers(ApiHeader.ETAG)
                 .summary("Returns whether environments must be created before their first release."));
-        table.add(Route.put(
+        table.add(Preconditions.declareOn(Route.put(
                         SETTINGS,
                         Permission.ADMIN,
                         "putCatalogSettings",
-                        request -> ok(service.putSettings(request.principal(), request.json(CatalogSettings.class))))
+                        request ->
+                                toReply(service.putSettings(request.principal(), request.json(CatalogSettings.class)))))
                 .accepts(CatalogSettings.class)
                 .returns(200, CatalogSettings.class)
+                .headers(ApiHeader.ETAG)
                 .summary("Sets whether environments must be created before their first release."));
     }
 
@@ -63,7 +69,7 @@ public final class CatalogRoutes implements Routes {
                 .needs(Verb.READ)
                 .returns(200, CatalogInfo.class)
                 .summary("Describes an " + noun + "."));
-        table.add(Route.put(
+        table.add(Preconditions.declareOn(Route.put(
                         path,
                         Permission.ADMIN,
                         "put" + kind,
@@ -71,7 +77,7 @@ public final class CatalogRoutes implements Routes {
                                 request.principal(),
                                 environment(request),
                                 application.apply(request),
-                                request.json(CatalogRequest.class))))
+                                request.json(CatalogRequest.class)))))
                 .needs(Verb.ADMIN)
                 .accepts(CatalogRequest.class)
                 .returns(200, CatalogInfo.class)
@@ -99,6 +105,10 @@ public final class CatalogRoutes implements Routes {
                                 erasure.erase(request.principal(), environment(request), application.apply(request))))
                 .returns(200, ErasureSummary.class)
                 .summary("Permanently removes the releases, changes and rules of a deleted " + noun + "."));
+    }
+
+    private static Reply toReply(CatalogSettings settings) {
+        return ok(settings).tag(EditedValue.tagOf(settings));
     }
 
     private static Reply ok(Object response) {

@@ -8,6 +8,7 @@ import dev.attune.api.catalog.CatalogRequest;
 import dev.attune.api.catalog.CatalogSettings;
 import dev.attune.config.record.Records;
 import dev.attune.config.release.FileKeys;
+import dev.attune.http.Preconditions;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -21,6 +22,7 @@ import dev.attune.services.files.CatalogReader;
 import dev.attune.services.files.EnvironmentNames;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.FileService;
+import dev.attune.services.keyspace.EditedValue;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
@@ -55,7 +57,12 @@ public final class CatalogService {
         CatalogEntry entry = CatalogEntry.decode(stored.orElse(null));
 
         return new CatalogInfo(
-                name(environment, application), entry.description(), entry.owner(), entry.strict(), visible);
+                name(environment, application),
+                entry.description(),
+                entry.owner(),
+                entry.strict(),
+                visible,
+                EditedValue.tagOf(entry));
     }
 
     /** Creates a name or updates its description. The environment of an application must exist. */
@@ -67,25 +74,26 @@ public final class CatalogService {
         if (!application.isEmpty()) catalog.require(environment, "", NOW);
         new Transactions(store).run(view -> {
             EnvironmentNames.checkCreation(view, environment);
-            return new ReusedNames(view, audit.millis()).check(environment, application);
+            new ReusedNames(view, audit.millis()).check(environment, application);
+            Optional<KeyValue> stored = view.get(key);
+            CatalogEntry old = CatalogEntry.decode(stored.orElse(null));
+            Preconditions.require(catalog.exists(environment, application, NOW) ? EditedValue.tagOf(old) : null);
+            CatalogEntry entry = FileRequests.checked(() -> new CatalogEntry(
+                    Objects.requireNonNullElse(request.description(), old.description()),
+                    Objects.requireNonNullElse(request.owner(), old.owner()),
+                    Objects.requireNonNullElse(request.strict(), old.strict()),
+                    false));
+            return view.commit(
+                    List.of(Compare.modRevisionIs(
+                            key, stored.map(KeyValue::modRevision).orElse(0L))),
+                    List.of(
+                            Operation.Put.of(key, Records.write(entry)),
+                            audit.record(
+                                    caller.name(),
+                                    kind(application) + ".put",
+                                    name(environment, application),
+                                    entry.strict() ? "strict" : "")));
         });
-        Optional<KeyValue> stored = store.one(key, NOW);
-        CatalogEntry old = CatalogEntry.decode(stored.orElse(null));
-        CatalogEntry entry = FileRequests.checked(() -> new CatalogEntry(
-                Objects.requireNonNullElse(request.description(), old.description()),
-                Objects.requireNonNullElse(request.owner(), old.owner()),
-                Objects.requireNonNullElse(request.strict(), old.strict()),
-                false));
-        write(
-                List.of(Compare.modRevisionIs(
-                        key, stored.map(KeyValue::modRevision).orElse(0L))),
-                key,
-                entry,
-                audit.record(
-                        caller.name(),
-                        kind(application) + ".put",
-                        name(environment, application),
-                        entry.strict() ? "strict" : ""));
         return describe(caller, environment, application);
     }
 
@@ -115,20 +123,25 @@ public final class CatalogService {
 
     public CatalogSettings putSettings(Principal caller, CatalogSettings settings) {
         caller.require(Permission.ADMIN);
-        write(
-                List.of(),
-                CatalogEntry.ROOT,
-                new CatalogEntry("", "", settings.strict(), false),
-                audit.record(caller.name(), "catalog.settings", "environments", "strict: " + settings.strict()));
+        new Transactions(store).run(view -> EditedValue.read(
+                        view,
+                        CatalogEntry.ROOT,
+                        stored -> new CatalogSettings(
+                                Records.read(stored, CatalogEntry.class).strict()),
+                        new CatalogSettings(false))
+                .commit(
+                        Operation.Put.of(
+                                CatalogEntry.ROOT, Records.write(new CatalogEntry("", "", settings.strict(), false))),
+                        audit.record(
+                                caller.name(), "catalog.settings", "environments", "strict: " + settings.strict())));
         return settings;
     }
 
     private void markDeleted(Principal caller, String environment, String application) {
-        write(
-                List.of(),
-                CatalogEntry.key(environment, application),
-                CatalogEntry.DELETED,
+        List<Operation> writes = List.of(
+                Operation.Put.of(CatalogEntry.key(environment, application), Records.write(CatalogEntry.DELETED)),
                 audit.record(caller.name(), kind(application) + ".delete", name(environment, application), ""));
+        store.runWithoutListLimit(new Operation.Txn(List.of(), writes, List.of()));
     }
 
     /** A name that a write brought back keeps its mark, so it is hidden again as soon as its last file is deleted. */
@@ -150,14 +163,6 @@ public final class CatalogService {
             throw new AttuneException(
                     ErrorCode.NOT_FOUND,
                     "There is no " + kind(application) + " " + name(environment, application) + ".");
-    }
-
-    private void write(List<Compare> compares, Bytes key, CatalogEntry entry, Operation auditRecord) {
-        Operation.Txn txn = new Operation.Txn(
-                compares, List.of(Operation.Put.of(key, Records.write(entry)), auditRecord), List.of());
-        KeyspaceClient.Done done = entry.deleted() ? store.runWithoutListLimit(txn) : store.run(txn);
-        if (!done.succeeded())
-            throw new AttuneException(ErrorCode.CONFLICT, "The description was modified concurrently. Try again.");
     }
 
     static String kind(String application) {

@@ -172,7 +172,20 @@ public final class ApiClient {
 
     /** Sends a request and returns the response as JSON, or a missing node if it has no body. */
     public JsonNode call(ApiRequest request) {
-        byte[] body = bytes(request);
+        return parse(request, bytes(request));
+    }
+
+    /** A document, and its {@code ETag} header. */
+    record Tagged(JsonNode json, Optional<String> etag) {}
+
+    Tagged getTagged(ApiPath path) {
+        ApiRequest request = ApiRequest.get(path);
+        HttpResponse<InputStream> response = send(request);
+        return new Tagged(
+                parse(request, readBody(request, response)), response.headers().firstValue("ETag"));
+    }
+
+    private JsonNode parse(ApiRequest request, byte[] body) {
         try {
             return CliJson.parse(body);
         } catch (IllegalArgumentException e) {
@@ -185,7 +198,11 @@ public final class ApiClient {
 
     /** Sends a request and returns the response body. */
     public byte[] bytes(ApiRequest request) {
-        try (InputStream body = send(request).body()) {
+        return readBody(request, send(request));
+    }
+
+    private static byte[] readBody(ApiRequest request, HttpResponse<InputStream> response) {
+        try (InputStream body = response.body()) {
             return body.readAllBytes();
         } catch (IOException e) {
             throw lost(request, e);

@@ -18,6 +18,7 @@ import dev.attune.cli.command.support.InputReader;
 import dev.attune.cli.command.support.IntendedOption;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.StrategyOption;
+import dev.attune.cli.command.support.UnifiedDiff;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.process.Editor;
@@ -101,12 +102,26 @@ public final class EditCommand extends BaseCommand {
             try {
                 return release(file, edited, original.release());
             } catch (AttuneException e) {
+                if (e.code() == ErrorCode.CONFLICT) showBothVersions(file, original.release(), edited);
                 if (e.code() != ErrorCode.INVALID_ARGUMENT
                         || !context.terminal().interactive()) throw e;
                 context.terminal().say("attune: " + ApiWords.describeError(String.valueOf(e.getMessage())));
                 if (!context.terminal().confirm("Edit again?")) throw e;
             }
         }
+    }
+
+    private void showBothVersions(Coordinate file, long base, byte[] edited) {
+        new FileApi(context.client())
+                .findContent(file)
+                .filter(current -> current.release() != base)
+                .map(current -> UnifiedDiff.ofFile(
+                        file.file(),
+                        "release " + current.release(),
+                        InputReader.describe(current.bytes()),
+                        "your edit",
+                        InputReader.describe(edited)))
+                .ifPresent(difference -> difference.lines().forEach(context.terminal()::say));
     }
 
     private void runEditor(Path local) throws IOException, InterruptedException {

@@ -11,6 +11,7 @@ import dev.attune.api.settings.FileSettingsResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.api.ConditionalUpdate;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.Durations;
@@ -18,7 +19,6 @@ import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.NameSuggester;
 import dev.attune.cli.command.support.RuleReport;
 import dev.attune.cli.command.support.TimeArguments;
-import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
 import dev.attune.config.settings.BakeSettings;
@@ -103,15 +103,30 @@ public final class SettingsCommands {
         public Integer call() {
             ApiClient client = context.client();
             ApiPath path = ApiPath.fileInAllOverlays(argument.file()).resolve("settings");
-            ApiResponse<FileSettingsResponse> settings = client.get(path, FileSettingsResponse.class);
+
             boolean change = shared != null
                     || owner != null
                     || !tags.isEmpty()
                     || schema != null
                     || format != null
                     || !environmentKeys.isEmpty();
-            FileSettingsResponse old = settings.body();
-            var wanted = new FileSettingsRequest(
+            JsonNode shown = change
+                    ? ConditionalUpdate.send(
+                            client,
+                            path,
+                            old -> ApiRequest.json(
+                                    "PUT",
+                                    path.flag("force", force),
+                                    update(CliJson.read(old, FileSettingsResponse.class))))
+                    : client.get(path);
+            if (format != null) context.terminal().say("The format applies from the next release of the file.");
+            print(context, shown, () -> SettingsTables.ofFile(CliJson.read(shown, FileSettingsResponse.class)));
+            if (schema != null || !environmentKeys.isEmpty()) RuleReport.printCoverage(context, argument.file());
+            return 0;
+        }
+
+        private FileSettingsRequest update(FileSettingsResponse old) {
+            return new FileSettingsRequest(
                     shared == null ? old.shared() : shared,
                     owner == null ? old.owner() : owner,
                     tags.isEmpty() ? old.tags() : tags,
@@ -122,12 +137,6 @@ public final class SettingsCommands {
                             : environmentKeys.stream()
                                     .filter(key -> !key.isEmpty())
                                     .toList());
-            JsonNode shown =
-                    change ? client.call(ApiRequest.json("PUT", path.flag("force", force), wanted)) : settings.json();
-            if (format != null) context.terminal().say("The format applies from the next release of the file.");
-            print(context, shown, () -> SettingsTables.ofFile(CliJson.read(shown, FileSettingsResponse.class)));
-            if (schema != null || !environmentKeys.isEmpty()) RuleReport.printCoverage(context, argument.file());
-            return 0;
         }
     }
 
@@ -247,7 +256,7 @@ public final class SettingsCommands {
         public Integer call() {
             ApiClient client = context.client();
             ApiPath path = ApiPath.environment(environment).resolve("settings");
-            JsonNode stored = client.get(path);
+
             boolean change = thaw
                     || Stream.of(
                                     approvals,
@@ -265,9 +274,12 @@ public final class SettingsCommands {
                     || changesUntestedKeys()
                     || hasBudget();
             JsonNode shown = change
-                    ? client.call(ApiRequest.json(
-                            "PUT", path, update(CliJson.read(stored, EnvironmentSettingsRequest.class))))
-                    : stored;
+                    ? ConditionalUpdate.send(
+                            client,
+                            path,
+                            old -> ApiRequest.json(
+                                    "PUT", path, update(CliJson.read(old, EnvironmentSettingsRequest.class))))
+                    : client.get(path);
             print(
                     context,
                     shown,

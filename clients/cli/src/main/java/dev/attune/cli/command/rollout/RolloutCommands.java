@@ -2,12 +2,14 @@ package dev.attune.cli.command.rollout;
 
 import static dev.attune.api.ApiValues.orEmpty;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.api.rollouts.RolloutInstanceList;
 import dev.attune.api.rollouts.RolloutList;
 import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.api.ConditionalUpdate;
 import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandContext;
@@ -16,7 +18,12 @@ import dev.attune.cli.command.support.CourseText;
 import dev.attune.cli.command.support.MessageOption;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.command.support.WriteLookup;
+import dev.attune.cli.output.ApiResponse;
+import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -192,10 +199,31 @@ public final class RolloutCommands {
 
         @Override
         public Integer call() {
-            ApiPath path = which.findPath(context).resolve(word).queryUnlessEmpty("message", message.text());
-            var response = context.client().call(ApiRequest.of("POST", path), RolloutResponse.class);
-            context.answer(response, RolloutView::line);
+            ApiPath rollout = which.findPath(context);
+            ApiRequest request =
+                    ApiRequest.of("POST", rollout.resolve(word).queryUnlessEmpty("message", message.text()));
+            JsonNode done = word.equals("promote")
+                    ? advance(rollout, request)
+                    : context.client().call(request);
+            context.answer(new ApiResponse<>(done, RolloutResponse.class), RolloutView::line);
             return 0;
+        }
+
+        /** Ends only the stage that the command has found, so that two of them do not skip two stages. */
+        private JsonNode advance(ApiPath rollout, ApiRequest request) {
+            List<Integer> stages = new ArrayList<>();
+            return ConditionalUpdate.send(context.client(), rollout, read -> {
+                int stage = CliJson.read(read, RolloutResponse.class)
+                        .info()
+                        .progress()
+                        .stage();
+                stages.add(stage);
+                if (stage == stages.get(0)) return request;
+                throw new AttuneException(
+                        ErrorCode.CONFLICT,
+                        "The rollout has gone from stage " + stages.get(0) + " to stage " + stage
+                                + " meanwhile, so it was not advanced again.");
+            });
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.attune.cli.command.transfer;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.catalog.CatalogInfo;
 import dev.attune.api.catalog.CatalogRequest;
 import dev.attune.api.catalog.CatalogSettings;
@@ -8,6 +9,7 @@ import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.api.ConditionalUpdate;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.RuleReport;
 import dev.attune.cli.output.ApiResponse;
@@ -150,13 +152,13 @@ public final class CatalogCommands {
             ApiClient client = context.client();
             if (creates && name().find(client).isPresent())
                 throw new AttuneException(ErrorCode.ALREADY_EXISTS, name() + " already exists.");
-            ApiResponse<CatalogInfo> response = creates ? null : client.get(name().path(), CatalogInfo.class);
-            if (response == null || description != null || owner != null || strict != null)
-                response = client.call(
-                        ApiRequest.json("PUT", name().path(), new CatalogRequest(description, owner, strict)),
-                        CatalogInfo.class);
+            ApiRequest put = ApiRequest.json("PUT", name().path(), new CatalogRequest(description, owner, strict));
+            JsonNode shown;
+            if (creates) shown = client.call(put.with("If-None-Match", "*"));
+            else if (description == null && owner == null && strict == null) shown = client.get(name().path());
+            else shown = ConditionalUpdate.send(client, name().path(), old -> put);
             context.answer(
-                    response,
+                    new ApiResponse<>(shown, CatalogInfo.class),
                     info -> context.show(Table.of("NAME", "FILES", "OWNER", "DESCRIPTION")
                                     .row(info.name(), info.files(), info.owner(), info.description()))
                             + (info.strict() ? "An application must be created before its first release." : ""));

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.settings.EnvironmentSettingsResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
-import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.api.ConditionalUpdate;
 import dev.attune.cli.apply.SourceClient;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.output.CliJson;
@@ -42,7 +42,7 @@ final class ImportedRules {
 
     /** Stores the settings if the environment has none, or if {@code replace} is set. */
     void store(boolean replace) {
-        if (differ() && isStored(replace)) client.call(ApiRequest.json("PUT", path, wanted));
+        if (differ() && isStored(replace)) ConditionalUpdate.replace(client, path, present, wanted);
     }
 
     /** Stores the settings, but keeps the freezes and the higher approvals that the environment has. */
@@ -56,10 +56,11 @@ final class ImportedRules {
         counts.putAll(nextCounts);
         counts.replaceAll((name, count) -> Math.max(
                 ownCounts.getOrDefault(name, own.approvals()), nextCounts.getOrDefault(name, next.approvals())));
-        client.call(ApiRequest.json(
-                "PUT",
+        ConditionalUpdate.replace(
+                client,
                 path,
-                new EnvironmentSettingsResponse(
+                present,
+                CliJson.tree(new EnvironmentSettingsResponse(
                         Math.max(own.approvals(), next.approvals()),
                         Stream.concat(own.freezes().stream(), next.freezes().stream())
                                 .distinct()

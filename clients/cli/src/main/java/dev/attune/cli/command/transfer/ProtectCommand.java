@@ -6,6 +6,7 @@ import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.api.ConditionalUpdate;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.NameSuggester;
 import dev.attune.cli.command.support.RuleReport;
@@ -36,8 +37,9 @@ final class ProtectCommand extends BaseCommand {
     public Integer call() {
         ApiClient client = context.client();
         ApiPath path = ApiPath.environment(environment);
-        ObjectNode settings = (ObjectNode) client.get(path.resolve("settings"));
-        client.call(ApiRequest.json("PUT", path.resolve("settings"), settings.put("protect", !off)));
+        ApiPath settings = path.resolve("settings");
+        ConditionalUpdate.send(
+                client, settings, old -> ApiRequest.json("PUT", settings, ((ObjectNode) old).put("protect", !off)));
         List<RuleList.Entry> rules = off ? List.of() : RuleReport.read(context, path);
         List<RuleList.Entry> applications = rules.stream()
                 .filter(each -> each.kind().equals(ProtectedWrites.RULE)

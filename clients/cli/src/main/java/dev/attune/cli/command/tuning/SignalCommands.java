@@ -3,6 +3,7 @@ package dev.attune.cli.command.tuning;
 import static dev.attune.api.ApiValues.orEmpty;
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.signals.DeploymentRequest;
 import dev.attune.api.signals.DeploymentResponse;
 import dev.attune.api.signals.LogTemplateList;
@@ -14,6 +15,7 @@ import dev.attune.api.signals.SignalSettingsResponse;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
+import dev.attune.cli.api.ConditionalUpdate;
 import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandContext;
@@ -22,6 +24,7 @@ import dev.attune.cli.command.support.CreatesNames;
 import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.ApiResponse;
+import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Sparkline;
 import dev.attune.cli.output.Table;
 import java.util.ArrayList;
@@ -382,11 +385,18 @@ public final class SignalCommands {
 
         @Override
         public Integer call() {
-            ApiRequest request =
+            ApiPath path = which.path().resolve("settings");
+            JsonNode shown =
                     keep.isEmpty() && targets.isEmpty() && label == null && requests == null && work == null && !clear
-                            ? ApiRequest.get(which.path().resolve("settings"))
-                            : ApiRequest.json("PUT", which.path().resolve("settings"), mergeOptions());
-            context.answer(context.client().call(request, SignalSettingsResponse.class), answer -> {
+                            ? context.client().get(path)
+                            : ConditionalUpdate.send(
+                                    context.client(),
+                                    path,
+                                    old -> ApiRequest.json(
+                                            "PUT",
+                                            path,
+                                            mergeOptions(CliJson.read(old, SignalSettingsResponse.class))));
+            context.answer(new ApiResponse<>(shown, SignalSettingsResponse.class), answer -> {
                 Table table = Table.of("SETTING", "VALUE");
                 answer.keep().forEach(each -> table.row("keep", each));
                 answer.targets().forEach((instance, url) -> table.row("target", instance + " = " + url));
@@ -399,11 +409,9 @@ public final class SignalCommands {
             return 0;
         }
 
-        private SignalSettingsRequest mergeOptions() {
+        private SignalSettingsRequest mergeOptions(SignalSettingsResponse stored) {
             if (clear) return new SignalSettingsRequest(keep, targets, orEmpty(label), requests, work);
-            SignalSettingsResponse stored = context.client()
-                    .call(ApiRequest.get(which.path().resolve("settings")), SignalSettingsResponse.class)
-                    .body();
+
             return new SignalSettingsRequest(
                     keep.isEmpty() ? stored.keep() : keep,
                     targets.isEmpty() ? stored.targets() : targets,

@@ -1,0 +1,75 @@
+package dev.attune.cli.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.cli.output.CliJson;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/** Updates a document of the API by a request that names what it has read, so that a concurrent change of another user is not lost. */
+public final class ConditionalUpdate {
+    private static final int ATTEMPTS_MAX = 100;
+
+    private ConditionalUpdate() {}
+
+    /** Reads a document, sends the request that is made from it, and returns the response. If somebody was faster, it starts again. */
+    public static JsonNode send(ApiClient client, ApiPath document, Function<JsonNode, ApiRequest> update) {
+        ApiClient.Tagged read = client.getTagged(document);
+        for (int attempt = 1; ; attempt++) {
+            Optional<String> tag = findTag(read);
+            ApiRequest request = update.apply(read.json());
+            try {
+                return client.call(
+                        tag.map(each -> request.with("If-Match", each)).orElse(request));
+            } catch (AttuneException e) {
+                if (e.code() != ErrorCode.CONFLICT || attempt == ATTEMPTS_MAX) throw e;
+                read = client.getTagged(document);
+                if (findTag(read).equals(tag)) throw e;
+            }
+        }
+    }
+
+    /** A proxy may have marked the header as weak. A node of the last release sends none. */
+    private static Optional<String> findTag(ApiClient.Tagged read) {
+        JsonNode field = read.json().path(read.json().has("step") ? "step" : "etag");
+        if (field.isValueNode()) return Optional.of('"' + field.asText() + '"');
+        return read.etag().map(each -> each.replaceFirst("^W/", ""));
+    }
+
+    /**
+     * Replaces a document that was read a while ago. It keeps the fields that others have changed since, and fails with {@code CONFLICT} if the
+     * replacement changes one of them too.
+     */
+    public static void replace(ApiClient client, ApiPath document, JsonNode read, JsonNode replacement) {
+        send(client, document, current -> ApiRequest.json("PUT", document, merge(read, replacement, current)));
+    }
+
+    private static JsonNode merge(JsonNode read, JsonNode replacement, JsonNode current) {
+        Set<String> fields = new TreeSet<>();
+        read.fieldNames().forEachRemaining(fields::add);
+        current.fieldNames().forEachRemaining(fields::add);
+        ObjectNode merged = replacement.deepCopy();
+        List<String> conflicts = new ArrayList<>();
+        for (String field : fields) {
+            JsonNode own = replacement.path(field);
+            JsonNode theirs = current.path(field);
+            if (theirs.equals(read.path(field)) || theirs.equals(own)) continue;
+            if (!own.isMissingNode() && !own.equals(read.path(field)))
+                conflicts.add(field + ": " + (theirs.isMissingNode() ? "the default" : CliJson.line(theirs)) + " now, "
+                        + CliJson.line(own) + " in your update");
+            else if (theirs.isMissingNode()) merged.remove(field);
+            else merged.set(field, theirs);
+        }
+        if (conflicts.isEmpty()) return merged;
+        throw new AttuneException(
+                ErrorCode.CONFLICT,
+                "The settings were not stored, because somebody else has changed them meanwhile.\n  "
+                        + String.join("\n  ", conflicts));
+    }
+}

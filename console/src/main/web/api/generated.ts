@@ -200,6 +200,8 @@ export interface components {
              * @description The number of current files that the caller may see.
              */
             files: number;
+            /** @description For If-Match. */
+            etag?: string | null;
         };
         CatalogRequest: {
             description?: string;
@@ -369,6 +371,8 @@ export interface components {
             events: string[];
             /** @description Empty for all. */
             applications: string[];
+            /** @description For If-Match. */
+            etag?: string | null;
         };
         CheckResponse: {
             keys: components["schemas"]["DiffResponseKey"][];
@@ -558,6 +562,8 @@ export interface components {
             issuer?: string;
             /** @description Present in the list of tokens, except for logins. */
             activity?: components["schemas"]["TokenActivity"];
+            /** @description For If-Match. */
+            etag?: string;
         };
         DecisionActionResponse: {
             policy: string;
@@ -1238,6 +1244,8 @@ export interface components {
             name: string;
             keys?: components["schemas"]["KeyGrantInfo"][];
             grants: components["schemas"]["GrantInfo"][];
+            /** @description For If-Match. */
+            etag?: string;
         };
         GroupRequest: {
             grants?: components["schemas"]["GrantRequest"][];
@@ -2957,6 +2965,8 @@ export interface components {
             issuer?: string;
             /** @description Present in the list of tokens, except for logins. */
             activity?: components["schemas"]["TokenActivity"];
+            /** @description For If-Match. */
+            etag?: string;
         };
         TokenList: {
             tokens: components["schemas"]["TokenInfo"][];
@@ -2993,6 +3003,8 @@ export interface components {
             keys?: components["schemas"]["KeyGrantInfo"][];
             grants: components["schemas"]["GrantInfo"][];
             groups: string[];
+            /** @description For If-Match. */
+            etag?: string;
         };
         TrustRuleList: {
             rules: components["schemas"]["TrustRuleInfo"][];
@@ -3155,6 +3167,8 @@ export interface components {
             groups: string[];
             /** @description local, ldap or oidc. */
             source?: string;
+            /** @description For If-Match. */
+            etag?: string;
         };
         UserList: {
             users: components["schemas"]["UserInfo"][];

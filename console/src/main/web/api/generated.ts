@@ -237,6 +237,8 @@ export interface components {
             canaryDiff?: components["schemas"]["ChangeDetailsCanaryDiff"];
             /** @description True if the author has said that the effect is intended; otherwise absent. */
             intended?: boolean;
+            /** @description True if the last approval releases the change; otherwise absent. */
+            releasesOnApproval?: boolean;
             id: string;
             state: string;
             author: string;
@@ -486,6 +488,8 @@ export interface components {
             keys: components["schemas"]["ComparedKey"][];
             /** @description For a text file, the lines that only the target (-) or the source (+) has. */
             lines: string[];
+            /** @description The name in the source, if it is another one. */
+            sourceFile?: string;
         };
         ComparedKey: {
             key: string;
@@ -496,6 +500,8 @@ export interface components {
             target?: string;
             secret: boolean;
             environmentSpecific: boolean;
+            /** @description Why a promotion copies it only if its keys select it: always-differed, changed-in-target, changed-in-both, history-incomplete or own-profile. */
+            kept?: string;
         };
         ConfigEvent: {
             /** Format: int64 */
@@ -2202,7 +2208,7 @@ export interface components {
             application?: string;
             cluster?: string;
             file?: string;
-            /** @description Keys, parents of keys, or patterns with *. Needs a file. */
+            /** @description Keys, parents of keys, or patterns with *, which are copied whoever has changed them. Needs a file. */
             keys?: string[];
             /** @description Also removes the keys that only the target has. */
             prune?: boolean;
@@ -2257,6 +2263,8 @@ export interface components {
             warnings?: string[];
             /** @description Secrets that are copied or left empty, and undone emergency releases. */
             codedWarnings?: components["schemas"]["CodedWarning"][];
+            /** @description The name in the source, if it is another one. */
+            sourceFile?: string;
         };
         PublishResponse: {
             /** @description False if the content was already current. */

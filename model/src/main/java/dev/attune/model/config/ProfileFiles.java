@@ -3,6 +3,7 @@ package dev.attune.model.config;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,6 +39,23 @@ public final class ProfileFiles {
                 .toList();
     }
 
+    /** Returns for each file of a profile those that have its name without the profile, highest precedence first. */
+    public static SortedMap<String, List<String>> mapBases(Collection<String> files) {
+        Map<String, List<String>> byStem = files.stream()
+                .distinct()
+                .sorted(STRONGEST_FIRST)
+                .collect(Collectors.groupingBy(ProfileFiles::stem, TreeMap::new, Collectors.toList()));
+        SortedMap<String, List<String>> bases = new TreeMap<>();
+        for (String each : files) {
+            String stem = stem(each);
+            String profile = profileOf(stem, byStem.keySet());
+            if (!profile.isEmpty())
+                bases.put(
+                        each, byStem.getOrDefault(stem.substring(0, stem.length() - profile.length() - 1), List.of()));
+        }
+        return bases;
+    }
+
     /** Returns the profile-specific files that are not named {@code application-…}, each with its profile. */
     public static SortedMap<String, String> onlyWithProfile(Collection<String> files) {
         Set<String> stems = files.stream().map(ProfileFiles::stem).collect(Collectors.toCollection(TreeSet::new));
@@ -64,7 +82,8 @@ public final class ProfileFiles {
         return "";
     }
 
-    private static String stem(String name) {
+    /** Returns a name without its ending. */
+    public static String stem(String name) {
         int dot = name.lastIndexOf('.');
         return dot < 0 ? name : name.substring(0, dot);
     }

@@ -23,7 +23,8 @@ public record ChangeDetails(
         @JsonPropertyDescription("True if the caller wrote its commits or promoted values, and so may not approve it.")
                 @Nullable Boolean callerIsCoauthor,
         @JsonPropertyDescription("Present if the change is open, and sets a canary rule that exists.") @Nullable CanaryDiff canaryDiff,
-        @JsonPropertyDescription("True if the author has said that the effect is intended; otherwise absent.") @Nullable Boolean intended) {
+        @JsonPropertyDescription("True if the author has said that the effect is intended; otherwise absent.") @Nullable Boolean intended,
+        @JsonPropertyDescription("True if the last approval releases the change; otherwise absent.") @Nullable Boolean releasesOnApproval) {
     /** How a change differs from the current values of its canary rule. Secrets are masked. */
     public record CanaryDiff(
             List<DiffResponse.Key> keys,

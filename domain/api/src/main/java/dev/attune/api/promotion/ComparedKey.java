@@ -15,4 +15,7 @@ public record ComparedKey(
         @Nullable String source,
         @Nullable String target,
         boolean secret,
-        boolean environmentSpecific) {}
+        boolean environmentSpecific,
+        @JsonPropertyDescription(
+                        "Why a promotion copies it only if its keys select it: always-differed, changed-in-target, changed-in-both, history-incomplete or own-profile.")
+                @Nullable String kept) {}

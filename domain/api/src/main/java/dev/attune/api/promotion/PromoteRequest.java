@@ -6,14 +6,16 @@ import dev.attune.api.rollouts.StartRolloutRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Copies differences from another environment. Only {@code from} is required. */
+/** Copies changes from another environment. Only {@code from} is required. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PromoteRequest(
         @Nullable String from,
         @Nullable String application,
         @Nullable String cluster,
         @Nullable String file,
-        @JsonPropertyDescription("Keys, parents of keys, or patterns with *. Needs a file.") @Nullable List<String> keys,
+        @JsonPropertyDescription(
+                        "Keys, parents of keys, or patterns with *, which are copied whoever has changed them. Needs a file.")
+                @Nullable List<String> keys,
         @JsonPropertyDescription("Also removes the keys that only the target has.") @Nullable Boolean prune,
         @Nullable String message,
         @JsonPropertyDescription("dry-run, draft or release (the default).") @Nullable String mode,

@@ -35,5 +35,6 @@ public record PromoteResponse(
             @JsonPropertyDescription("Present if the content is not UTF-8.") @Nullable String base64,
             // The last release's CLI reads this.
             @JsonPropertyDescription("The messages of codedWarnings.") @Nullable List<String> warnings,
-            @JsonPropertyDescription("Secrets that are copied or left empty, and undone emergency releases.") @Nullable List<CodedWarning> codedWarnings) {}
+            @JsonPropertyDescription("Secrets that are copied or left empty, and undone emergency releases.") @Nullable List<CodedWarning> codedWarnings,
+            @JsonPropertyDescription("The name in the source, if it is another one.") @Nullable String sourceFile) {}
 }

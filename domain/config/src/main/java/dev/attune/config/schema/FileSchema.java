@@ -109,9 +109,13 @@ public final class FileSchema {
      * @throws InvalidDocumentException naming each key that does not fit and what was expected of it
      */
     public void check(Document document) {
-        if (document.keys() == null) return;
+        check(document, false);
+    }
 
-        boolean imports = hasImports(document);
+    /** @param overrides whether it is the file of a profile, whose base file may have the required keys */
+    public void check(Document document, boolean overrides) {
+        if (document.keys() == null) return;
+        boolean imports = overrides || hasImports(document);
         Map<String, JsonNode> trees = document.trees();
         Optional<InvalidDocumentException> failure = useSchema(List.of(document), validate -> {
             for (Map.Entry<String, JsonNode> tree : trees.entrySet()) {
@@ -131,30 +135,31 @@ public final class FileSchema {
     /**
      * Checks a file merged with the files that it imports. They may have keys that the schema does not list.
      *
-     * @param layers the file, then its imports in order of precedence
+     * @param layers the file, then its imports and base files in order of precedence
      * @param tolerated an earlier state of the layers, whose violations are not reported; empty for none
      */
     public void checkImports(List<Document> layers, List<Document> tolerated) {
-        if (layers.isEmpty() || !hasImports(layers.get(0))) return;
+        if (!isMerged(layers)) return;
         Map<List<String>, ValidationMessage> problems = findViolations(layers);
         // Dropped violations cannot be compared, so they are never tolerated.
         if (!problems.isEmpty() && !problems.containsValue(ViolationLimiter.DROPPED))
             problems.keySet().removeAll(findViolations(tolerated).keySet());
         if (!problems.isEmpty())
             throw invalid(
-                    "with its imports, " + layers.get(0).file() + " does not match its schema",
+                    (hasImports(layers.get(0)) ? "with its imports, " : "with its base file, ")
+                            + layers.get(0).file() + " does not match its schema",
                     new LinkedHashSet<>(problems.values()));
     }
 
     /** Checks the keys that {@link #check} does not see, because the file spells or nests them differently from the schema. */
-    public void checkOtherSpellings(Document document) {
+    public void checkOtherSpellings(Document document, boolean overrides) {
         Document aligned = align(document);
-        if (!aligned.equals(document)) check(aligned);
+        if (!aligned.equals(document)) check(aligned, overrides);
     }
 
-    /** Does for {@link #checkImports} what {@link #checkOtherSpellings(Document)} does for a single file. */
+    /** Does for {@link #checkImports} what {@link #checkOtherSpellings(Document, boolean)} does for a single file. */
     public void checkOtherSpellings(List<Document> layers, List<Document> tolerated) {
-        if (layers.isEmpty() || !hasImports(layers.get(0))) return;
+        if (!isMerged(layers)) return;
         List<Document> aligned = layers.stream().map(this::align).toList();
         if (!aligned.equals(layers))
             checkImports(aligned, tolerated.stream().map(this::align).toList());
@@ -216,6 +221,10 @@ public final class FileSchema {
                 }
             }
         return found;
+    }
+
+    private static boolean isMerged(List<Document> layers) {
+        return layers.size() > 1 || (layers.size() == 1 && hasImports(layers.get(0)));
     }
 
     private static boolean hasImports(Document document) {

@@ -16,6 +16,7 @@ import dev.attune.config.resolve.Layer;
 import dev.attune.config.resolve.ReferenceResolver;
 import dev.attune.config.schema.FileSchema;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.config.settings.ProfileRules;
 import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs those checks of a release that need only the given files, and reports what it could not check. Not thread-safe. */
@@ -51,6 +53,7 @@ public final class OfflineValidator {
     private final Map<Coordinate, Input> files;
     private final Set<String> completeApplications;
     private final Map<Coordinate, FileSchema> schemas = new LinkedHashMap<>();
+    private final Map<String, Map<String, List<String>>> bases = new LinkedHashMap<>();
     private final Map<Coordinate, Layer> layers = new LinkedHashMap<>();
 
     /** @param completeApplications the applications whose files are all given, so that a missing one is an error */
@@ -95,13 +98,37 @@ public final class OfflineValidator {
         Document encrypted = SecretMarks.encrypt(
                 file.file(), format, input.content, plaintext -> "{sealed:1.offline.offline~AA}", ParseLimits.DEFAULT);
         boolean marked = !encrypted.bytes().equals(input.content);
-        return marked && !input.settings.schema().isEmpty()
+        return marked && !findSchema(file).isEmpty()
                 ? SecretMarks.encrypt(file.file(), format, input.content, plaintext -> plaintext, ParseLimits.DEFAULT)
                 : encrypted;
     }
 
+    /** Returns the given base files of a profile's file. */
+    private List<Coordinate> listBases(Coordinate file) {
+        if (file.file().indexOf('-') < 0) return List.of();
+        return bases
+                .computeIfAbsent(
+                        file.application(),
+                        application -> ProfileRules.mapBases(files.keySet().stream()
+                                .filter(each -> each.application().equals(application))
+                                .map(Coordinate::file)
+                                .toList()))
+                .getOrDefault(file.file(), List.of())
+                .stream()
+                .flatMap(each -> find(file, new FileName(file.application(), each)).stream())
+                .toList();
+    }
+
+    private String findSchema(Coordinate file) {
+        return Stream.concat(Stream.of(file), listBases(file).stream())
+                .map(each -> getInput(each).settings.schema())
+                .filter(each -> !each.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
     private void checkSchema(Coordinate file, Document document, List<String> warnings) {
-        String name = getInput(file).settings.schema();
+        String name = findSchema(file);
         boolean encrypted = !SecretSyntax.findEncrypted(TextFile.shown(getInput(file).content))
                 .isEmpty();
         if (encrypted)
@@ -112,12 +139,17 @@ public final class OfflineValidator {
         Coordinate found = find(file, new FileName(file.application(), name))
                 .orElseThrow(() -> new InvalidDocumentException(0, 0, "schema: there is no file " + name));
         FileSchema schema = schemas.computeIfAbsent(found, absent -> readDependency(absent, FileSchema::of));
-        schema.check(document);
+        boolean overrides = !listBases(file).isEmpty();
+        schema.check(document, overrides);
         Map<Coordinate, Document> imported = new LinkedHashMap<>(Map.of(file, document));
         boolean complete = collectImports(file, file, imported);
+        for (Coordinate base : listBases(file)) {
+            imported.putIfAbsent(base, readDependency(base, content -> content));
+            complete &= collectImports(file, base, imported);
+        }
         if (complete) schema.checkImports(List.copyOf(imported.values()), List.of());
         else warnings.add("required keys are not checked, because an imported file is not given");
-        schema.checkOtherSpellings(document);
+        schema.checkOtherSpellings(document, overrides);
         if (complete) schema.checkOtherSpellings(List.copyOf(imported.values()), List.of());
     }
 

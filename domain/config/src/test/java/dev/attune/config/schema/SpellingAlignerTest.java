@@ -82,7 +82,7 @@ final class SpellingAlignerTest {
     private static void check(String content) {
         Document document = read(content);
         SCHEMA.check(document);
-        SCHEMA.checkOtherSpellings(document);
+        SCHEMA.checkOtherSpellings(document, false);
         assertThat(document.trees()).isEqualTo(read(content).trees());
     }
 

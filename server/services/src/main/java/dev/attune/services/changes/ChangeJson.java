@@ -75,7 +75,8 @@ public final class ChangeJson {
                 canaryDiff == null
                         ? null
                         : new ChangeDetails.CanaryDiff(canaryDiff.keys(), canaryDiff.lines(), canaryDiff.omitted()),
-                plan.intended() ? true : null);
+                plan.intended() ? true : null,
+                plan.releasesOnApproval() ? true : null);
     }
 
     /** Returns the rollout, the time and the reviewers of a request. Fails with {@code INVALID_ARGUMENT}. */
@@ -88,7 +89,8 @@ public final class ChangeJson {
                     false,
                     null,
                     readReviewers(orEmpty(request.reviewers())),
-                    Boolean.TRUE.equals(request.intended()));
+                    Boolean.TRUE.equals(request.intended()),
+                    false);
         } catch (DateTimeException | ArithmeticException e) {
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT, "releaseAt: not a time (expected: as in 2026-12-24T18:00:00Z)", e);

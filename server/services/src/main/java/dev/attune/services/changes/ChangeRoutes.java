@@ -114,7 +114,8 @@ public final class ChangeRoutes implements Routes {
                 .headers(ApiHeader.WARNING)
                 .needs(Verb.APPROVE)
                 .returns(200, ChangeInfo.class)
-                .summary("Approves; the author's own approval does not count where others are asked for."));
+                .summary(
+                        "Approves another user's change. The last approval releases one that has releasesOnApproval."));
         table.add(Route.post(
                         CHANGE + "/reject",
                         Permission.PUBLISH,

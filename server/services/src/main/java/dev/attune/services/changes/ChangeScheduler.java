@@ -1,6 +1,9 @@
 package dev.attune.services.changes;
 
+import dev.attune.config.change.Change;
+import dev.attune.config.change.ChangeState;
 import dev.attune.config.change.ScheduledRelease;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.changes.StoredChanges.StoredChange;
@@ -8,6 +11,7 @@ import dev.attune.services.concurrent.IndependentSteps;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +44,24 @@ final class ChangeScheduler {
             if (each.atMillis() <= now) release(each);
             else if (warmsUp && each.atMillis() <= now + WARM_UP_AHEAD_MILLIS) warmUpGuards(each);
         });
+    }
+
+    /** Releases a change that has just got its last approval, and returns its state. The approval holds even if the release fails. */
+    Change releaseApproved(String environment, Change approved) {
+        Supplier<StoredChange> change = () -> stored.read(environment, approved.id());
+        try {
+            return releases.release(change, approved.author() + " (scheduled)").result();
+        } catch (AttuneException e) {
+            StoredChange held = change.get();
+            // The leader retries a release that has to wait.
+            if (held.change().equals(approved)
+                    && (e.code() == ErrorCode.OVERLOADED || e.code().retry() == ErrorCode.Retry.SAFE))
+                return stored.step(
+                        held, AUTHOR, "change.schedule", (flow, waiting) -> flow.schedule(waiting, clock.millis()));
+            if (held.change().state() == ChangeState.APPROVED)
+                RequestWarnings.addNote("The change is approved, but its release has failed: " + e.getMessage());
+            return held.change();
+        }
     }
 
     /** Guards need metrics from before the release, and a leader retains only the metrics that were requested. */

@@ -195,7 +195,7 @@ public final class ChangeService {
                     "A webhook or the override of another rollout needs the release permission.");
         releases.prepare(environment, change, rollout);
 
-        return new ReleasePlan(rollout, plan.atMillis(), mayRelease, null, plan.reviewers(), plan.intended())
+        return new ReleasePlan(rollout, plan.atMillis(), mayRelease, null, plan.reviewers(), plan.intended(), false)
                 .toWrite(environment, change.id());
     }
 
@@ -422,12 +422,25 @@ public final class ChangeService {
 
     /** Submits a change for approval. */
     public Change submit(Principal caller, String environment, String id) {
+        return submit(readAuthorized(caller, Verb.EDIT, environment, id), caller, List.of());
+    }
+
+    /** Submits a change that the caller would release now. If the caller may release it, its last approval does. */
+    public Change submitForRelease(Principal caller, String environment, String id) {
         StoredChange held = readAuthorized(caller, Verb.EDIT, environment, id);
+        if (held.rules().approvals() == 0
+                || held.plan().atMillis() > 0
+                || !isAllowed(caller, Verb.RELEASE, environment, held.change())) return submit(held, caller, List.of());
+        return submit(held, caller, List.of(held.plan().asReleasedOnApproval().toWrite(environment, id)));
+    }
+
+    private Change submit(StoredChange held, Principal caller, List<Operation> additional) {
         return stored.step(
                 held,
                 caller.name(),
                 "change.submit",
-                (flow, change) -> scheduleIfApproved(caller, held, flow.submit(change)));
+                (flow, change) -> scheduleIfApproved(caller, held, flow.submit(change)),
+                additional);
     }
 
     private Change scheduleIfApproved(Principal caller, StoredChange held, Change next) {
@@ -436,7 +449,7 @@ public final class ChangeService {
     }
 
     /**
-     * Approves a change. Fails with {@code CONFLICT} when its content is not what was reviewed.
+     * Approves a change, and releases it if its submitter has asked for that. Fails with {@code CONFLICT} when its content is not what was reviewed.
      *
      * @param reviewed the {@link ChangeDigest} of what the caller reviewed; empty to use what the caller last read
      */
@@ -452,7 +465,10 @@ public final class ChangeService {
                 .map(edit -> new Coordinate(environment, edit.application(), edit.cluster(), edit.file()).toString())
                 .toList();
         List<Operation> byFile = audit.recordTargets(caller.name(), "file.approve", files, "change " + id);
-        return stored.step(held, caller.name(), "change.approve", (flow, change) -> approved, byFile);
+        stored.step(held, caller.name(), "change.approve", (flow, change) -> approved, byFile);
+        return approved.state() == ChangeState.APPROVED && held.plan().releasesOnApproval()
+                ? scheduler.releaseApproved(environment, approved)
+                : approved;
     }
 
     private static boolean isBlockedAsAuthor(Principal caller, StoredChange held) {
@@ -528,6 +544,13 @@ public final class ChangeService {
 
     /** @param intended adds an intent, which only a change without required approvals accepts */
     Delivered<Change> release(Principal caller, String environment, String id, boolean intended) {
+        // The last approval may have released it. An undone change is refused, because this would not bring it back.
+        Change change = readAuthorized(caller, Verb.RELEASE, environment, id)
+                .withIntent(intended)
+                .change();
+        if (change.state() == ChangeState.RELEASING
+                || (change.state() == ChangeState.RELEASED
+                        && findUndone(environment, List.of(change)).isEmpty())) return Delivered.atOnce(change);
         return releases.release(
                 () -> readAuthorized(caller, Verb.RELEASE, environment, id).withIntent(intended), caller.name());
     }

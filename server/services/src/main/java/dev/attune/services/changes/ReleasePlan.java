@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param scheduled the rollout that replaces the requested one for the current schedule; null for none
  * @param reviewers the users whose review the author requested; null for none
  * @param intended whether the effect is intended
+ * @param releasesOnApproval whether the last approval releases the change
  */
 record ReleasePlan(
         @Nullable StartRolloutRequest rollout,
@@ -37,8 +38,9 @@ record ReleasePlan(
         boolean authorMayRelease,
         @Nullable StartRolloutRequest scheduled,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> reviewers,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean intended) {
-    static final ReleasePlan NONE = new ReleasePlan(null, 0, false, null, null, false);
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean intended,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean releasesOnApproval) {
+    static final ReleasePlan NONE = new ReleasePlan(null, 0, false, null, null, false, false);
 
     /** Leaves the strategy to the rollout policy. */
     static final StartRolloutRequest DEFAULT_ROLLOUT =
@@ -61,7 +63,7 @@ record ReleasePlan(
     }
 
     boolean isEmpty() {
-        return !isRequested() && scheduled == null && reviewers == null;
+        return !isRequested() && scheduled == null && reviewers == null && !releasesOnApproval;
     }
 
     private boolean isRequested() {
@@ -77,11 +79,15 @@ record ReleasePlan(
 
     /** Returns the plan with the rollout of a new schedule; null restores the requested rollout. */
     ReleasePlan withScheduled(@Nullable StartRolloutRequest given) {
-        return new ReleasePlan(rollout, atMillis, authorMayRelease, given, reviewers, intended);
+        return new ReleasePlan(rollout, atMillis, authorMayRelease, given, reviewers, intended, releasesOnApproval);
     }
 
     ReleasePlan asIntended() {
-        return new ReleasePlan(rollout, atMillis, authorMayRelease, scheduled, reviewers, true);
+        return new ReleasePlan(rollout, atMillis, authorMayRelease, scheduled, reviewers, true, releasesOnApproval);
+    }
+
+    ReleasePlan asReleasedOnApproval() {
+        return new ReleasePlan(rollout, atMillis, authorMayRelease, scheduled, reviewers, intended, true);
     }
 
     /** Returns the rollout that the change would get without further instructions, or null for a plain release. */

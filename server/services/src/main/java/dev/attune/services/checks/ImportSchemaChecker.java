@@ -13,6 +13,7 @@ import dev.attune.config.resolve.Imports;
 import dev.attune.config.resolve.Layer;
 import dev.attune.config.schema.FileSchema;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.config.settings.ProfileRules;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
@@ -38,7 +39,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Checks the files that have a schema and imports, as they will be after one release or change. The changed file may be the importing or
+ * Checks the files that have a schema and imports or a base file, as they will be after one release or change. The changed file may be the importing or
  * an imported one. Releases that a rollout or a canary rule serves are checked like the current ones. Used by one thread at a time.
  */
 public final class ImportSchemaChecker {
@@ -60,6 +61,8 @@ public final class ImportSchemaChecker {
     private final Set<String> clusters = new TreeSet<>();
 
     private final Map<FileName, String> schemaFiles = new LinkedHashMap<>();
+    private final Map<FileName, List<FileName>> bases = new HashMap<>();
+    private final Set<FileName> inheriting = new HashSet<>();
     private boolean changesPublicFile;
 
     ImportSchemaChecker(FileSnapshot any, Schemas schemas, Secrets secrets) {
@@ -107,8 +110,32 @@ public final class ImportSchemaChecker {
         }
         schemaFiles.values().removeIf(String::isEmpty);
         if (schemaFiles.isEmpty()) return List.of();
+        schemaFiles.keySet().stream()
+                .map(FileName::application)
+                .distinct()
+                .toList()
+                .forEach(this::addProfileFiles);
         schemaFiles.forEach(this::checkOverlays);
         return listConditions(view.revision());
+    }
+
+    private void addProfileFiles(String application) {
+        Set<String> names = new TreeSet<>();
+        graph.files(application).forEach((file, pointer) -> {
+            if (!pointer.served().isEmpty() && !deleted.contains(file)) names.add(file.file());
+        });
+        for (Coordinate file : changed.keySet()) if (file.application().equals(application)) names.add(file.file());
+        ProfileRules.mapBases(names).forEach((file, baseFiles) -> {
+            FileName name = new FileName(application, file);
+            bases.put(
+                    name,
+                    baseFiles.stream()
+                            .map(each -> new FileName(application, each))
+                            .toList());
+            for (FileName base : bases.get(name))
+                if (schemaFiles.containsKey(base) && schemaFiles.putIfAbsent(name, schemaFiles.get(base)) == null)
+                    inheriting.add(name);
+        });
     }
 
     /** Requires that no consulted file has changed and no overlay was added. Many files are covered by a wider range. */
@@ -195,6 +222,10 @@ public final class ImportSchemaChecker {
         try {
             List<Document> layers = List.copyOf(after.layers.values());
             List<Document> tolerated = List.copyOf(before.layers.values());
+            if (ownChange && inheriting.contains(name)) {
+                compiled.check(layers.get(0), true);
+                compiled.checkOtherSpellings(layers.get(0), true);
+            }
             compiled.checkImports(layers, tolerated);
             compiled.checkOtherSpellings(layers, tolerated);
         } catch (InvalidDocumentException e) {
@@ -202,7 +233,7 @@ public final class ImportSchemaChecker {
         }
     }
 
-    /** A file and what it imports, for the instances of one overlay. It is empty if the file imports nothing. */
+    /** A file, what it imports and its base files, for the instances of one overlay. It is empty if the file stands alone. */
     private final class ImportChain {
         private final FileName top;
         private final String cluster;
@@ -242,7 +273,9 @@ public final class ImportSchemaChecker {
         }
 
         void load() {
-            ImportGraph.follow(List.of(top), new HashSet<>(), name -> {
+            List<FileName> roots = new ArrayList<>(List.of(top));
+            if (bases.containsKey(top) && locate(top).isPresent()) roots.addAll(bases.get(top));
+            ImportGraph.follow(roots, new HashSet<>(), name -> {
                 // Listed even if the file is changed, so that the conditions cover its overlays.
                 graph.files(name.application());
                 return locate(name)
@@ -259,8 +292,7 @@ public final class ImportSchemaChecker {
 
         private Optional<Document> parse(Coordinate file, StoredRelease stored) {
             // Most files with a schema import nothing, and need not be parsed.
-            if (layers.isEmpty() && !TextFile.shown(stored.release().text()).contains("import"))
-                return Optional.empty();
+            if (isAlone() && !TextFile.shown(stored.release().text()).contains("import")) return Optional.empty();
             try {
                 return Optional.of(stored.parse(file.file(), NodeLimits.parsing()));
             } catch (InvalidDocumentException e) {
@@ -269,11 +301,14 @@ public final class ImportSchemaChecker {
             }
         }
 
+        private boolean isAlone() {
+            return layers.isEmpty() && !bases.containsKey(top);
+        }
+
         /** Returns what the file imports. */
         private List<FileName> addLayer(Coordinate file, Document content) {
             Map<String, String> keys = content.keys();
-            if (keys == null || (layers.isEmpty() && keys.keySet().stream().noneMatch(Imports::isImport)))
-                return List.of();
+            if (keys == null || (isAlone() && keys.keySet().stream().noneMatch(Imports::isImport))) return List.of();
             Layer layer = meter.count(FileRequests.checked(() -> Layer.of(file, 0, keys, Map.of(), false)));
             // With a pattern, a schema could guess the secrets of another application.
             boolean own = file.application().equals(top.application());

@@ -11,6 +11,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.schema.FileSchema;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.config.settings.ProfileRules;
 import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.Caches;
 import dev.attune.model.Bytes;
@@ -19,12 +20,15 @@ import dev.attune.model.config.Digests;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.imports.ImportGraph;
 import dev.attune.services.imports.PendingFiles;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.memory.NodeLimits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Validates contents against the schema in their file's settings, and caches compiled schemas. Thread-safe. */
 public final class Schemas {
@@ -54,8 +58,9 @@ public final class Schemas {
             if (next.isEmpty() && pointer.map(Pointer::isDeleted).orElse(true)) continue;
             FileSchema found =
                     next.isEmpty() ? schema(snapshot.view(), schema, pointer.orElseThrow()) : compile(schema, next);
-            found.check(text);
-            found.checkOtherSpellings(text);
+            boolean overrides = hasBase(snapshot, pending);
+            found.check(text, overrides);
+            found.checkOtherSpellings(text, overrides);
             if (text.keys() == null)
                 RequestWarnings.add(
                         WarningCode.NOT_CHECKED,
@@ -68,6 +73,22 @@ public final class Schemas {
                 0,
                 "schema: there is no file " + settings.schema()
                         + " (expected: release it first, or remove it from the file's settings)");
+    }
+
+    /** {@link ImportSchemaChecker} checks the file of a profile together with its base file. */
+    private static boolean hasBase(FileSnapshot snapshot, PendingFiles pending) {
+        Coordinate file = snapshot.file();
+        if (file.file().indexOf('-') < 0) return false;
+        Stream<Coordinate> stored = new ImportGraph(snapshot.view(), file.environment())
+                .files(file.application()).entrySet().stream()
+                        .filter(each -> !each.getValue().isDeleted())
+                        .map(Map.Entry::getKey);
+        List<String> names = Stream.concat(stored, pending.contents().keySet().stream())
+                .filter(each -> each.application().equals(file.application())
+                        && Lookup.order(file.cluster(), "").contains(each.cluster()))
+                .map(Coordinate::file)
+                .toList();
+        return !ProfileRules.listBases(names, file.file()).isEmpty();
     }
 
     FileSchema schema(StoreView view, Coordinate file, Pointer pointer) {

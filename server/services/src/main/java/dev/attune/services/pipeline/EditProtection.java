@@ -94,6 +94,13 @@ public final class EditProtection {
         return warnings;
     }
 
+    /** Returns the keys at which {@link #check} may refuse a write. The name of the file stands for all of it. */
+    public List<String> listContested(Candidate write) {
+        List<String> names = new ArrayList<>(edits.find(write).listNames());
+        listCurrentValues(write.file).forEach(each -> names.add(each.key()));
+        return names;
+    }
+
     /** Returns whether the effect of the checked writes counts as intended. */
     public boolean isIntended() {
         return intent == Intent.DECLARED;

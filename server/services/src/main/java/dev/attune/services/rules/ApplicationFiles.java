@@ -12,6 +12,7 @@ import dev.attune.config.resolve.FileName;
 import dev.attune.config.resolve.Imports;
 import dev.attune.config.resolve.Layer;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.config.settings.ProfileRules;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.text.TextFile;
@@ -38,6 +39,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The files, settings and policies of an application, before or after a write. A parsed file is retained only while memory allows. Not thread-safe. */
 final class ApplicationFiles {
@@ -54,6 +56,9 @@ final class ApplicationFiles {
     private final Map<Coordinate, List<FileName>> imports = new HashMap<>();
     private final Map<Coordinate, SoftReference<Document>> parsed = new HashMap<>();
     private final DerivedMemoryLimit memory = NodeLimits.parsing().limit("Matching the rules with the keys", 16);
+
+    /** Null until it is needed. */
+    private @Nullable Map<String, List<String>> bases;
 
     /** The keys of all profiles, and the imports. */
     record Outline(Set<String> keys, List<FileName> imports) {}
@@ -114,6 +119,21 @@ final class ApplicationFiles {
 
     List<Coordinate> listOverlays(String name) {
         return list().stream().filter(each -> each.file().equals(name)).toList();
+    }
+
+    /** Returns the base files of each profile's file, by name. */
+    Map<String, List<String>> bases() {
+        if (bases == null)
+            bases = ProfileRules.mapBases(list().stream().map(Coordinate::file).toList());
+        return bases;
+    }
+
+    /** Returns the overlays of a file, and of the profiles' files that inherit its rules. */
+    List<Coordinate> listWithProfiles(String name) {
+        return list().stream()
+                .filter(each -> each.file().equals(name)
+                        || bases().getOrDefault(each.file(), List.of()).contains(name))
+                .toList();
     }
 
     /** Returns the file of this name that the instances of an overlay get. */

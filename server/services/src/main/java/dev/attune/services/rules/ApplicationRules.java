@@ -112,14 +112,22 @@ final class ApplicationRules {
                     Rule.Kind.SCHEMA,
                     name,
                     schema,
-                    missing.or(() -> findMissingFile(schema)).orElseGet(() -> coverSchema(overlays, schema))));
+                    missing.or(() -> findMissingFile(schema))
+                            .orElseGet(() -> coverSchema(
+                                    files.listWithProfiles(name).stream()
+                                            .filter(each -> each.file().equals(name)
+                                                    || files.readSettings(each)
+                                                            .schema()
+                                                            .isEmpty())
+                                            .toList(),
+                                    schema))));
         for (String pattern : settings.environmentKeys())
             if (!deleted || !isInUse(other -> other.environmentKeys().contains(pattern)))
                 rules.add(create(
                         Rule.Kind.ENVIRONMENT_KEY,
                         name,
                         pattern,
-                        missing.orElseGet(() -> coverEnvironmentKey(overlays, pattern))));
+                        missing.orElseGet(() -> coverEnvironmentKey(files.listWithProfiles(name), pattern))));
     }
 
     /** For an imported key, the rule only keeps an override out. The imported file needs the rule too. */

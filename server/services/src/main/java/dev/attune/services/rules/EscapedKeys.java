@@ -6,6 +6,7 @@ import dev.attune.config.format.Format;
 import dev.attune.config.format.KeyPatterns;
 import dev.attune.config.schema.FileSchema;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.config.settings.ProfileRules;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.checks.Schemas;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Warns of a key that enters a file without the rule that another file has for it, as in a new profile file or after a rename. */
+/** Warns of a key that enters a file without the rule that another file has for it, as after a rename. */
 record EscapedKeys(ApplicationFiles before, ApplicationFiles after, Schemas schemas) {
     // Beyond this many files with rules, comparing each file with each rule would slow a large write down.
     private static final int UNRELATED_MAX = 16;
@@ -40,7 +41,8 @@ record EscapedKeys(ApplicationFiles before, ApplicationFiles after, Schemas sche
 
     /** Returns the path of a new or newly imported value, by the name of each other file whose schema would refuse it. */
     Map<String, String> findRefusedValues(Coordinate file) {
-        if (!settingsOf(file).schema().isEmpty()) return Map.of();
+        if (Stream.concat(Stream.of(file.file()), listBases(file).stream())
+                .anyMatch(each -> !settingsOf(each).schema().isEmpty())) return Map.of();
         Map<String, String> refused = new TreeMap<>();
         Set<String> seen = new HashSet<>(Set.of(""));
         listRelated(file).forEach((other, settings) -> {
@@ -66,8 +68,12 @@ record EscapedKeys(ApplicationFiles before, ApplicationFiles after, Schemas sche
                 .filter(key -> !before.outline(file).keys().contains(key));
     }
 
-    private FileSettings settingsOf(Coordinate file) {
-        return after.settings().getOrDefault(file.file(), FileSettings.NONE);
+    private FileSettings settingsOf(String file) {
+        return after.settings().getOrDefault(file, FileSettings.NONE);
+    }
+
+    private List<String> listBases(Coordinate file) {
+        return after.bases().getOrDefault(file.file(), List.of());
     }
 
     private Map<String, FileSettings> listRelated(Coordinate file) {
@@ -87,7 +93,8 @@ record EscapedKeys(ApplicationFiles before, ApplicationFiles after, Schemas sche
                 .filter(each -> !each.equals("*"))
                 .toList());
         if (theirs.patterns().isEmpty()) return;
-        KeyPatterns mine = new KeyPatterns(settingsOf(file).environmentKeys());
+        KeyPatterns mine =
+                new KeyPatterns(ProfileRules.listEnvironmentKeys(file.file(), listBases(file), this::settingsOf));
         after.outline(file).keys().stream()
                 .filter(key -> theirs.matchesAnySpelling(key)
                         && !mine.matchesAnySpelling(key)

@@ -46,6 +46,8 @@ final class ChangeRows {
         matrix.row("ChangeService.get/3", Set.of(Verb.READ), by -> changes.get(by, "prod", "c"));
         matrix.row("ChangeService.texts/3", Set.of(Verb.READ), by -> changes.texts(by, "prod", "c"));
         matrix.row("ChangeService.submit/3", Set.of(Verb.EDIT), by -> changes.submit(by, "prod", "c"));
+        matrix.row(
+                "ChangeService.submitForRelease/3", Set.of(Verb.EDIT), by -> changes.submitForRelease(by, "prod", "c"));
         matrix.row("ChangeService.approve/4", Set.of(Verb.APPROVE), by -> changes.approve(by, "prod", "c", ""));
         matrix.row("ChangeService.reject/4", Set.of(Verb.APPROVE), by -> changes.reject(by, "prod", "c", ""));
         matrix.row("ChangeService.withdraw/4", Set.of(Verb.EDIT), by -> changes.withdraw(by, "prod", "c", ""));

@@ -75,7 +75,7 @@ final class SourceChanges {
                 .max(Comparator.comparingLong(Change::createdMillis))
                 .orElseGet(() -> create(caller, source, prefix, header, files, listAuthors(request)));
         Change change = newest.state() == ChangeState.DRAFT
-                ? changes.submit(caller, source.environment(), newest.id())
+                ? changes.submitForRelease(caller, source.environment(), newest.id())
                 : newest;
         // The note of an approved change says why an earlier release of it failed.
         boolean releasable = change.state() == ChangeState.APPROVED

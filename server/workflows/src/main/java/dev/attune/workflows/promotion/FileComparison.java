@@ -1,5 +1,6 @@
 package dev.attune.workflows.promotion;
 
+import com.google.common.collect.Maps;
 import dev.attune.access.FilePermissions;
 import dev.attune.access.Verb;
 import dev.attune.api.ApiValues;
@@ -18,7 +19,9 @@ import dev.attune.config.format.Format;
 import dev.attune.config.format.KeyPatterns;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.layers.KeySet;
+import dev.attune.config.promotion.ChangeFinder;
 import dev.attune.config.promotion.DifferenceKind;
+import dev.attune.config.promotion.KeepReason;
 import dev.attune.config.promotion.KeyDifference;
 import dev.attune.config.promotion.KeyPromotion;
 import dev.attune.config.settings.FileSettings;
@@ -33,6 +36,7 @@ import dev.attune.services.files.FileJson;
 import dev.attune.services.files.FileView;
 import dev.attune.services.files.ReleaseDiff;
 import dev.attune.services.files.TunedKey;
+import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.pipeline.EditProtection;
 import dev.attune.services.pipeline.EditResolver;
@@ -45,6 +49,7 @@ import dev.attune.workflows.promotion.FilePairReader.Side;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -76,7 +81,7 @@ final class FileComparison {
         this.secrets = secrets;
         this.permissions = permissions;
         environmentKeys = new KeyPatterns(Stream.of(source, target)
-                .flatMap(side -> side.settings().environmentKeys().stream())
+                .flatMap(side -> side.environmentKeys().stream())
                 .toList());
         from = ignoreTuning(parse(source), source, target);
         to = parse(target);
@@ -148,7 +153,55 @@ final class FileComparison {
                 : environmentKeys.patterns().contains("*");
     }
 
-    CompareResponse.File describe() {
+    /** Returns the keys that the source would be refused at, because they were stopped or have an emergency value. */
+    List<String> listProtected(EditProtection protection) {
+        if (from == null || to == null) return List.of();
+        return protection.listContested(new EditProtection.Candidate(
+                target.file(), from.format(), to.bytes(), from.bytes(), SecretAliases.NONE));
+    }
+
+    /**
+     * Returns the differences that are no changes of the source, by their {@link #toUnit unit}.
+     *
+     * @param protectedKeys count as changes if they were ever the same, so that their protection decides
+     */
+    Map<String, KeepReason> findKept(KeyspaceClient store, List<String> protectedKeys) {
+        if (from == null || isEnvironmentSpecific()) return Map.of();
+        List<String> units = promotion == null
+                ? List.of(KeyPatterns.WHOLE_FILE)
+                : differences.stream().map(this::toUnit).distinct().toList();
+        if (to == null) return findSourceName() == null ? Map.of() : Maps.toMap(units, unit -> KeepReason.OWN_PROFILE);
+        Set<String> secretKeys = differences.stream()
+                .filter(each -> isSecret(each.target()))
+                .map(KeyDifference::key)
+                .collect(Collectors.toSet());
+        Predicate<String> compared =
+                promotion == null ? null : key -> !secretKeys.contains(key) && !environmentKeys.matchesAnySpelling(key);
+        Map<String, KeepReason> kept = new ChangeFinder(
+                        new FileHistory(store, source, compared), new FileHistory(store, target, compared))
+                .findKept(units);
+        KeyPatterns contested = new KeyPatterns(protectedKeys.stream()
+                .map(key -> promotion == null || key.equals(target.file().file())
+                        ? KeyPatterns.WHOLE_FILE
+                        : FileHistory.toUnit(target.file().file(), key))
+                .toList());
+        return Maps.filterEntries(
+                kept, each -> each.getValue() == KeepReason.ALWAYS_DIFFERED || !contested.matches(each.getKey()));
+    }
+
+    private String toUnit(KeyDifference difference) {
+        return FileHistory.qualify(
+                difference.profile(), FileHistory.toUnit(target.file().file(), difference.key()));
+    }
+
+    /** Returns null if both files have the same name. */
+    private @Nullable String findSourceName() {
+        return source.file().file().equals(target.file().file())
+                ? null
+                : source.file().file();
+    }
+
+    CompareResponse.File describe(Map<String, KeepReason> kept) {
         Coordinate file = target.file();
         Format format = (from != null ? from : Objects.requireNonNull(to)).format();
         return new CompareResponse.File(
@@ -160,11 +213,12 @@ final class FileComparison {
                 source.release(),
                 target.release(),
                 isEnvironmentSpecific(),
-                describeKeys(differences),
-                listChangedLines());
+                describeKeys(differences, kept),
+                listChangedLines(),
+                findSourceName());
     }
 
-    private List<ComparedKey> describeKeys(List<KeyDifference> keys) {
+    private List<ComparedKey> describeKeys(List<KeyDifference> keys, Map<String, KeepReason> kept) {
         return keys.stream()
                 .map(each -> new ComparedKey(
                         each.key(),
@@ -173,8 +227,17 @@ final class FileComparison {
                         mask(each.key(), each.source()),
                         mask(each.key(), each.target()),
                         isSecret(each.source()) || isSecret(each.target()),
-                        environmentKeys.matchesAnySpelling(each.key())))
+                        environmentKeys.matchesAnySpelling(each.key()),
+                        isSecret(each.target())
+                                        || (isSecret(each.source()) && each.target() != null)
+                                        || environmentKeys.matchesAnySpelling(each.key())
+                                ? null
+                                : toWord(kept.get(toUnit(each)))))
                 .toList();
+    }
+
+    private static @Nullable String toWord(@Nullable KeepReason reason) {
+        return reason == null ? null : reason.word();
     }
 
     private static @Nullable String mask(String key, KeyOutline.@Nullable Entry entry) {
@@ -200,8 +263,9 @@ final class FileComparison {
 
     /** Returns whether either file has a key that a pattern matches. */
     boolean hasKey(String pattern) {
-        return promotion != null
-                && Stream.of(from, to)
+        return promotion == null
+                ? pattern.equals(KeyPatterns.WHOLE_FILE)
+                : Stream.of(from, to)
                         .filter(Objects::nonNull)
                         .flatMap(file -> file.documents().stream())
                         .flatMap(part -> part.keys().keySet().stream())
@@ -223,6 +287,7 @@ final class FileComparison {
      * @param copySecrets whether the values of secrets are copied although no key names them
      * @param protection returns the warnings of a write, or refuses it
      * @param rollingOut the keys that a rollout of an earlier run delivers
+     * @param kept the result of {@link #findKept}
      */
     record Selection(
             KeyPatterns keys,
@@ -230,9 +295,10 @@ final class FileComparison {
             boolean namesFile,
             boolean copySecrets,
             Function<EditProtection.Candidate, List<CodedWarning>> protection,
-            KeySet rollingOut) {}
+            KeySet rollingOut,
+            Map<String, KeepReason> kept) {}
 
-    /** Plans the promotion of the keys that the selection matches, or of all keys if it has no patterns. */
+    /** Plans the promotion of the keys that the selection matches, or of all changes if it has no patterns. */
     Plan plan(Selection selection) {
         KeyPatterns keys = selection.keys;
         boolean all = keys.patterns().isEmpty();
@@ -249,8 +315,8 @@ final class FileComparison {
         }
         return createPlan(
                 copied.isEmpty() ? null : copyKeys(promotion, copied),
-                describeKeys(copied),
-                describeKeys(skipped),
+                describeKeys(copied, Map.of()),
+                describeKeys(skipped, all ? selection.kept : Map.of()),
                 selection);
     }
 
@@ -288,25 +354,34 @@ final class FileComparison {
                         .anyMatch(each -> !environmentKeys.matchesAnySpelling(each.key()));
     }
 
-    private static boolean isCopiedUnnamed(KeyPromotion promotion, KeyDifference difference, Selection selection) {
+    private boolean isCopiedUnnamed(KeyPromotion promotion, KeyDifference difference, Selection selection) {
         if (isSecret(difference.target())) return false;
         // Without its value, the secret would only empty the key of the target.
         if (isSecret(difference.source()) && difference.target() != null && !selection.copySecrets) return false;
-        if (difference.kind() != DifferenceKind.TARGET_ONLY) return difference.kind() != DifferenceKind.NOT_COMPARED;
-        return selection.prune || promotion.isInSurplusElement(difference) || promotion.isInSharedUnit(difference);
+        boolean isChange = !selection.kept.containsKey(toUnit(difference));
+        boolean selected = isChange || !selection.keys.patterns().isEmpty();
+        if (difference.kind() != DifferenceKind.TARGET_ONLY)
+            return selected && difference.kind() != DifferenceKind.NOT_COMPARED;
+        return promotion.isInSurplusElement(difference) || promotion.isInSharedUnit(difference)
+                ? selected
+                : isChange || selection.prune;
     }
 
     private Plan planWholeFile(Selection selection) {
         boolean targetHasSecrets = to != null && !Secrets.tokens(to.text()).isEmpty();
         boolean keepsSecrets = (kind() == DifferenceKind.NOT_COMPARED && selection.copySecrets)
                 || (targetHasSecrets && !selection.namesFile);
-        if (from == null || !selection.keys.patterns().isEmpty() || isEnvironmentSpecific() || keepsSecrets)
-            return skipFile(keepsSecrets, selection);
+        boolean all = selection.keys.patterns().isEmpty();
+        if (from == null
+                || !(all || selection.keys.patterns().contains(KeyPatterns.WHOLE_FILE))
+                || isEnvironmentSpecific()
+                || keepsSecrets) return skipFile(keepsSecrets, null, selection);
         if (targetHasSecrets && Secrets.tokens(from.text()).isEmpty())
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
                     "has secrets, and the source has none (expected: secrets in the source too, or the file marked as environment-specific)");
-        return createPlan(from, List.of(), List.of(), selection);
+        KeepReason kept = all ? selection.kept.get(KeyPatterns.WHOLE_FILE) : null;
+        return kept == null ? createPlan(from, List.of(), List.of(), selection) : skipFile(false, kept, selection);
     }
 
     private Plan createPlan(
@@ -329,7 +404,7 @@ final class FileComparison {
         // Only the values of its secrets differ.
         if (promotion == null
                 && transfer.content().equals(current)
-                && !content.bytes().equals(current)) return skipFile(true, selection);
+                && !content.bytes().equals(current)) return skipFile(true, null, selection);
         FileEdit.PutEncrypted put = encryptForTarget(content.format(), transfer.content(), planSettings(content));
         SecretAliases aliases = new SecretAliases(
                 put.suppliedSecrets(),
@@ -345,8 +420,9 @@ final class FileComparison {
         return new Plan(describePlan(put, copied, skipped, warnings), put, transfer.copied());
     }
 
-    private Plan skipFile(boolean forSecrets, Selection selection) {
-        ComparedKey whole = new ComparedKey("*", "", kind().word(), null, null, forSecrets, isEnvironmentSpecific());
+    private Plan skipFile(boolean forSecrets, @Nullable KeepReason kept, Selection selection) {
+        ComparedKey whole =
+                new ComparedKey("*", "", kind().word(), null, null, forSecrets, isEnvironmentSpecific(), toWord(kept));
         return createPlan(null, List.of(), List.of(whole), selection);
     }
 
@@ -369,7 +445,8 @@ final class FileComparison {
                 put == null ? null : FileJson.encodeUnlessUtf8(put.content()),
                 ApiValues.emptyToNull(
                         warnings.stream().map(CodedWarning::message).toList()),
-                ApiValues.emptyToNull(warnings));
+                ApiValues.emptyToNull(warnings),
+                findSourceName());
     }
 
     /** A new file gets the settings of the source, or at least its format. Returns null if the target's settings stay. */

@@ -4,6 +4,7 @@ import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.config.settings.ProfileRules;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -12,8 +13,8 @@ import dev.attune.services.files.FileListing;
 import dev.attune.services.files.FileService;
 import dev.attune.services.files.FileView;
 import dev.attune.services.files.TunedKey;
+import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.services.settings.SettingsService;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the files of two environments that a caller may read in both, one pair at a time. Thread-safe; blocks. */
@@ -31,12 +33,12 @@ final class FilePairReader {
     private static final ReadLevel NOW = ReadLevel.LINEARIZABLE;
 
     private final FileService files;
-    private final SettingsService settings;
+    private final KeyspaceClient store;
     private final DeclaredValues declared;
 
-    FilePairReader(FileService files, SettingsService settings, DeclaredValues declared) {
+    FilePairReader(FileService files, KeyspaceClient store, DeclaredValues declared) {
         this.files = files;
-        this.settings = settings;
+        this.store = store;
         this.declared = declared;
     }
 
@@ -44,8 +46,14 @@ final class FilePairReader {
      * A file in one environment.
      *
      * @param view null if the environment does not have the file
+     * @param environmentKeys its own patterns, and those that it inherits
      */
-    record Side(Coordinate file, @Nullable FileView view, FileSettings settings, List<TunedKey> tuned) {
+    record Side(
+            Coordinate file,
+            @Nullable FileView view,
+            FileSettings settings,
+            List<String> environmentKeys,
+            List<TunedKey> tuned) {
         long release() {
             return view == null ? 0 : view.release().number();
         }
@@ -55,10 +63,11 @@ final class FilePairReader {
      * Passes the source and the target of each file whose bytes may differ to {@code visitor}. Returns the number of
      * all files. Fails with {@code NOT_FOUND} if the source environment has none.
      */
-    int read(Principal caller, PromotionScope scope, BiConsumer<Side, Side> visitor) {
+    int read(Principal caller, FilePairing pairs, BiConsumer<Side, Side> visitor) {
+        PromotionScope scope = pairs.scope();
         AtomicLong revision = new AtomicLong();
-        Map<Coordinate, Pointer> sources = list(caller, scope, scope.from(), revision);
-        Map<Coordinate, Pointer> targets = list(caller, scope, scope.to(), revision);
+        Map<Coordinate, Pointer> sources = list(caller, pairs, scope.from(), revision);
+        Map<Coordinate, Pointer> targets = list(caller, pairs, scope.to(), revision);
         Set<Coordinate> all = new TreeSet<>(Comparator.comparing(Coordinate::toString));
         all.addAll(sources.keySet());
         all.addAll(targets.keySet());
@@ -74,16 +83,16 @@ final class FilePairReader {
                     && source != null
                     && target != null
                     && source.sha256().equals(target.sha256())) continue;
-            Side from = readSide(caller, scope.toSource(file), source == null ? 0 : source.stable(), level);
-            Side to = readSide(caller, file, target == null ? 0 : target.stable(), level);
+            Side from = readSide(caller, pairs, pairs.toSource(file), source == null ? 0 : source.stable(), level);
+            Side to = readSide(caller, pairs, file, target == null ? 0 : target.stable(), level);
             visitor.accept(from, to);
         }
         return all.size();
     }
 
     /** Returns a release of a file, from this node's state. */
-    Side readRelease(Principal caller, Coordinate file, long release) {
-        return readSide(caller, file, release, ReadLevel.STALE);
+    Side readRelease(Principal caller, FilePairing pairs, Coordinate file, long release) {
+        return readSide(caller, pairs, file, release, ReadLevel.STALE);
     }
 
     /** Returns the current release of a file, from this node's state. */
@@ -98,7 +107,8 @@ final class FilePairReader {
 
     /** Returns the pointers of an environment by the address in the target, and sets the revision of that read. */
     private Map<Coordinate, Pointer> list(
-            Principal caller, PromotionScope scope, String environment, AtomicLong revision) {
+            Principal caller, FilePairing pairs, String environment, AtomicLong revision) {
+        PromotionScope scope = pairs.scope();
         FileListing listing = scope.application().isEmpty()
                 ? files.list(caller, environment, null, FILES_MAX + 1, NOW)
                 : files.list(caller, environment, scope.application(), NOW);
@@ -108,21 +118,27 @@ final class FilePairReader {
                     ErrorCode.TOO_LARGE, "files: more than " + FILES_MAX + " (expected: one application at a time)");
         Map<Coordinate, Pointer> pointers = new HashMap<>();
         for (FileListing.Entry each : listing.files()) {
-            Coordinate target = scope.toTarget(each.file());
-            if (scope.includes(target)
+            boolean inSource = environment.equals(scope.from());
+            Coordinate target = inSource ? pairs.toTarget(each.file()) : each.file();
+            if (pairs.includes(target)
                     && !each.pointer().isDeleted()
                     && caller.rights().allows(Verb.READ, target)
-                    && caller.rights().allows(Verb.READ, scope.toSource(target))) pointers.put(target, each.pointer());
+                    && caller.rights().allows(Verb.READ, pairs.toSource(target))) pointers.put(target, each.pointer());
         }
         return pointers;
     }
 
-    private Side readSide(Principal caller, Coordinate file, long release, ReadLevel level) {
-        FileSettings stored =
-                settings.filesStartingWith(caller, file, level).getOrDefault(file.file(), FileSettings.NONE);
-        if (release == 0) return new Side(file, null, stored, List.of());
+    private Side readSide(Principal caller, FilePairing pairs, Coordinate file, long release, ReadLevel level) {
+        // The rules of a base file hold for a caller who may not read it, too.
+        Function<String, FileSettings> read =
+                name -> store.one(FileSettings.key(file.environment(), file.application(), name), level)
+                        .map(each -> FileSettings.decode(each.value()))
+                        .orElse(FileSettings.NONE);
+        FileSettings stored = read.apply(file.file());
+        List<String> environmentKeys = ProfileRules.listEnvironmentKeys(file.file(), pairs.listBases(file), read);
+        if (release == 0) return new Side(file, null, stored, environmentKeys, List.of());
         FileView view = files.read(caller, file, release, level);
         List<TunedKey> tuned = declared.findTuned(file, level);
-        return new Side(file, view, stored, tuned);
+        return new Side(file, view, stored, environmentKeys, tuned);
     }
 }

@@ -2,9 +2,14 @@ package dev.attune.workflows.promotion;
 
 import dev.attune.api.ApiValues;
 import dev.attune.api.apply.SourceRollout;
+import dev.attune.api.promotion.ComparedKey;
 import dev.attune.api.promotion.PromoteResponse;
+import dev.attune.config.promotion.DifferenceKind;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
@@ -24,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param earlierRollouts the running rollouts of earlier runs of this promotion
  */
 record PromotionPlan(
-        PromotionScope scope,
+        FilePairing pairs,
         List<FileComparison.Plan> files,
         List<String> origins,
         List<String> authors,
@@ -35,6 +40,51 @@ record PromotionPlan(
 
     PromotionPlan {
         files = List.copyOf(files);
+    }
+
+    PromotionScope scope() {
+        return pairs.scope();
+    }
+
+    /** Fails if the plan, which copies nothing, has left out a key that the caller may have meant. */
+    void requireNothingKept() {
+        for (FileComparison.Plan plan : files) {
+            PromoteResponse.File file = plan.description();
+            List<ComparedKey> kept = listKept(file);
+            if (kept.isEmpty()) continue;
+            String path = file.application() + "/"
+                    + (file.cluster().equals(Coordinate.DEFAULT_CLUSTER)
+                                    && !file.file().contains("/")
+                            ? ""
+                            : file.cluster() + "/");
+            String name = Excerpts.truncate(
+                    FileHistory.toUnit(file.file(), kept.get(0).key()), PART_LENGTH_MAX);
+            String option = name.matches("[\\w.-]+") ? name : "'" + name + "'";
+            String source = scope().from() + "/" + path + Objects.requireNonNullElse(file.sourceFile(), file.file());
+            String target = scope().to() + "/" + path + file.file();
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "Nothing was promoted: " + source + " differs from " + target + " in "
+                            + summarize(file) + ". To copy a key, promote that file with --key " + option
+                            + ". To keep it, mark it with attune file settings --environment-key " + option + ".");
+        }
+    }
+
+    /** A key that only the target has is left out, because it is the one difference that needs no decision. */
+    private static List<ComparedKey> listKept(PromoteResponse.File file) {
+        return file.skipped().stream()
+                .filter(each -> each.kept() != null && !each.status().equals(DifferenceKind.TARGET_ONLY.word()))
+                .toList();
+    }
+
+    private static String summarize(PromoteResponse.File file) {
+        return Excerpts.truncate(
+                listKept(file).stream()
+                        .map(each -> FileHistory.toUnit(file.file(), each.key()) + " ("
+                                + ApiValues.orEmpty(each.kept()).replace('-', ' ') + ")")
+                        .distinct()
+                        .collect(Collectors.joining(", ")),
+                PART_LENGTH_MAX);
     }
 
     List<FileEdit.PutEncrypted> puts() {
@@ -61,10 +111,14 @@ record PromotionPlan(
         String title = reason.isEmpty() && !origins.isEmpty()
                 ? origins.get(0).lines().findFirst().orElse("")
                 : reason;
-        String origin = "from " + scope.from() + ", plan " + digest.substring(0, DIGEST_CHARACTERS);
+        String origin = "from " + scope().from() + ", plan " + digest.substring(0, DIGEST_CHARACTERS);
         Stream<String> warnings = files.stream()
                 .map(FileComparison.Plan::description)
-                .flatMap(file -> ApiValues.orEmpty(file.warnings()).stream()
+                .flatMap(file -> Stream.concat(
+                                ApiValues.orEmpty(file.warnings()).stream(),
+                                Stream.of(listKept(file))
+                                        .filter(kept -> !kept.isEmpty())
+                                        .map(kept -> "not copied: " + summarize(file)))
                         .map(warning ->
                                 file.application() + "/" + file.cluster() + "/" + file.file() + ": " + warning));
         Stream<String> commits = origins.stream()

@@ -125,7 +125,7 @@ final class PromotionReleaser {
                     .map(stored -> Change.decode(stored.value()))
                     .orElse(null);
             if (change != null
-                    && (change.state() == ChangeState.RELEASING || !mayWithdraw(caller, plan.scope(), change)))
+                    && (change.state() == ChangeState.RELEASING || !mayWithdraw(caller, plan.pairs(), change)))
                 continue;
             if (change != null && change.state().isOpen()) {
                 if (change.state() != ChangeState.DRAFT && isSame(each.value(), change, plan, request)) {
@@ -145,11 +145,11 @@ final class PromotionReleaser {
     }
 
     /** A caller who cannot read a source file does not have it in the plan, and cannot tell that its request is obsolete. */
-    private static boolean mayWithdraw(Principal caller, PromotionScope scope, Change change) {
+    private static boolean mayWithdraw(Principal caller, FilePairing pairs, Change change) {
         return change.edits().stream()
-                .map(edit -> change.file(scope.to(), edit))
+                .map(edit -> change.file(pairs.scope().to(), edit))
                 .allMatch(file -> caller.rights().allows(Verb.EDIT, file)
-                        && caller.rights().allows(Verb.READ, scope.toSource(file)));
+                        && caller.rights().allows(Verb.READ, pairs.toSource(file)));
     }
 
     static Bytes trackingKey(PromotionScope scope, PromoteRequest request, String id) {
@@ -216,7 +216,7 @@ final class PromotionReleaser {
                         trackingKey(plan.scope(), request, id),
                         identify(plan, request, Boolean.TRUE.equals(request.intended()))),
                 Operation.Put.of(sourceKey(plan.scope(), id), Bytes.EMPTY));
-        return changes.submit(caller, plan.scope().to(), id);
+        return changes.submitForRelease(caller, plan.scope().to(), id);
     }
 
     private String create(

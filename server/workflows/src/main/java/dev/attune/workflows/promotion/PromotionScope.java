@@ -1,6 +1,5 @@
 package dev.attune.workflows.promotion;
 
-import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 
 /** The files that are compared between two environments. An empty application, overlay or file selects all. */
@@ -15,17 +14,8 @@ public record PromotionScope(String from, String to, String application, String 
         if (!file.isEmpty()) Names.requireFile("file", file);
     }
 
-    boolean includes(Coordinate address) {
-        return (application.isEmpty() || application.equals(address.application()))
-                && (cluster.isEmpty() || cluster.equals(address.cluster()))
-                && (file.isEmpty() || file.equals(address.file()));
-    }
-
-    Coordinate toSource(Coordinate address) {
-        return new Coordinate(from, address.application(), address.cluster(), address.file());
-    }
-
-    Coordinate toTarget(Coordinate address) {
-        return new Coordinate(to, address.application(), address.cluster(), address.file());
+    boolean includes(String someApplication, String overlay) {
+        return (application.isEmpty() || application.equals(someApplication))
+                && (cluster.isEmpty() || cluster.equals(overlay));
     }
 }

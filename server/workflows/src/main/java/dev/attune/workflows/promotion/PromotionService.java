@@ -16,6 +16,7 @@ import dev.attune.config.format.Format;
 import dev.attune.config.format.KeyPatterns;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.promotion.DifferenceKind;
+import dev.attune.config.promotion.KeepReason;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.http.Json;
 import dev.attune.http.RequestWarnings;
@@ -61,7 +62,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Compares two environments and promotes their differences as one change request. Thread-safe; blocks. */
+/** Compares two environments and promotes the changes of one as one change request. Thread-safe; blocks. */
 public final class PromotionService {
     private static final int PATTERNS_MAX = 1000;
     private static final int ORIGINS_MAX = 20;
@@ -89,7 +90,7 @@ public final class PromotionService {
         this.rollouts = rollouts;
         this.store = store;
         this.files = files.reader();
-        this.reader = new FilePairReader(files.reader(), settings, files.declared());
+        this.reader = new FilePairReader(files.reader(), store, files.declared());
         this.pipeline = files.pipeline();
         this.resolver = new EditResolver(pipeline);
         this.secrets = secrets;
@@ -100,12 +101,14 @@ public final class PromotionService {
     /** Returns the differences. Fails with {@code NOT_FOUND} if the source has no file in the scope. */
     public CompareResponse compare(Principal caller, PromotionScope scope) {
         caller.require(List.of(Verb.READ), scope.to(), scope.application(), scope.file());
+        FilePairing pairs = new FilePairing(store, scope);
         List<CompareResponse.File> different = new ArrayList<>();
         AtomicLong size = new AtomicLong();
-        int count = reader.read(caller, scope, (source, target) -> {
+        int count = reader.read(caller, pairs, (source, target) -> {
             FileComparison comparison = new FileComparison(source, target, secrets, resolver, caller.rights());
             comparison.warnOfMovedWildcards();
-            if (comparison.kind() != DifferenceKind.EQUAL) different.add(countSize(comparison.describe(), size));
+            if (comparison.kind() != DifferenceKind.EQUAL)
+                different.add(countSize(comparison.describe(comparison.findKept(store, List.of())), size));
         });
         return new CompareResponse(scope.from(), scope.to(), count - different.size(), different);
     }
@@ -129,36 +132,41 @@ public final class PromotionService {
                 orEmpty(request.file())));
         caller.require(List.of(Verb.EDIT), environment, scope.application(), scope.file());
         validate(request);
+        FilePairing pairs = new FilePairing(store, scope);
         EarlierRollouts earlier = new EarlierRollouts(
                 new SourceRollouts(store, rollouts, environment, PromotionReleaser.trackingKey(scope, request, "")),
                 new SourceRollouts(store, rollouts, environment, PromotionReleaser.sourceKey(scope, "")),
-                file -> !"draft".equals(request.mode()) && mayPromote(caller, scope, file),
-                rollout -> isContradicted(caller, scope, request, rollout));
+                file -> !"draft".equals(request.mode()) && mayPromote(caller, pairs, file),
+                rollout -> isContradicted(caller, pairs, request, rollout));
         if (releases(request)) earlier.stopObsolete(caller);
         EditProtection protection =
                 new EditProtection(store, environment, ReadLevel.LINEARIZABLE, caller.rights(), readIntent(request));
-        PromotionPlan plan = plan(
-                caller, scope, request, write -> protection.check(write, orEmpty(request.undoEmergency())), earlier);
-        if ("dry-run".equals(request.mode())) return execute(caller, plan, request);
+        PromotionPlan plan = plan(caller, pairs, request, protection, earlier);
+        if ("dry-run".equals(request.mode())) return requireEffect(plan, execute(caller, plan, request));
         forEachSource(
                 caller,
-                scope,
+                pairs,
                 protection.listFiles(),
                 source -> protection.settleEmergencies(source.file(), source.format(), source.next()));
         Delivered<PromoteResponse> response = execute(caller, plan, request);
-        forEachSource(caller, scope, protection.listStoppedFiles(), protection::settleEdits);
+        forEachSource(caller, pairs, protection.listStoppedFiles(), protection::settleEdits);
+        return requireEffect(plan, response);
+    }
+
+    /** A run that has withdrawn a request, or has met a rollout of an earlier run, has had its effect. */
+    private static Delivered<PromoteResponse> requireEffect(PromotionPlan plan, Delivered<PromoteResponse> response) {
+        PromoteResponse result = response.result();
+        if (result.outcome().equals("unchanged") && result.withdrawn() == null && result.earlierRollouts() == null)
+            plan.requireNothingKept();
         return response;
     }
 
     /** Passes on what a promotion of all keys would write to each of these files. */
     private void forEachSource(
-            Principal caller,
-            PromotionScope scope,
-            Set<Coordinate> targets,
-            Consumer<EditProtection.Candidate> action) {
+            Principal caller, FilePairing pairs, Set<Coordinate> targets, Consumer<EditProtection.Candidate> action) {
         for (Coordinate file : targets) {
-            if (!mayPromote(caller, scope, file)) continue;
-            Optional<FileView> source = reader.findCurrent(caller, scope.toSource(file));
+            if (!mayPromote(caller, pairs, file)) continue;
+            Optional<FileView> source = reader.findCurrent(caller, pairs.toSource(file));
             action.accept(new EditProtection.Candidate(
                     file,
                     source.map(FileView::format).orElse(Format.BINARY),
@@ -185,21 +193,21 @@ public final class PromotionService {
     }
 
     /** Returns whether a promotion onto the content of a rollout would change one of the rollout's keys, or its source lacks one. */
-    private boolean isContradicted(
-            Principal caller, PromotionScope scope, PromoteRequest request, FileRollout rollout) {
+    private boolean isContradicted(Principal caller, FilePairing pairs, PromoteRequest request, FileRollout rollout) {
         Coordinate file = rollout.file();
-        FileView source = reader.findCurrent(caller, scope.toSource(file)).orElse(null);
+        FileView source = reader.findCurrent(caller, pairs.toSource(file)).orElse(null);
         StoredRelease delivered = rollout.after();
         if (source == null || delivered == null) return false;
         FileComparison comparison = new FileComparison(
                 reader.readRelease(
-                        caller, scope.toSource(file), source.release().number()),
-                reader.readRelease(caller, file, delivered.release().number()),
+                        caller, pairs, pairs.toSource(file), source.release().number()),
+                reader.readRelease(caller, pairs, file, delivered.release().number()),
                 secrets,
                 resolver,
                 caller.rights());
         if (comparison.kind() == DifferenceKind.EQUAL) return false;
-        FileEdit.PutEncrypted put = planFile(comparison, file, select(request, write -> List.of(), KeySet.NONE))
+        FileEdit.PutEncrypted put = planFile(
+                        comparison, file, select(request, write -> List.of(), KeySet.NONE, Map.of()))
                 .put();
         if (put != null && !rollout.agreesWith(source.format(), put.content())) return true;
         return comparison.lacksAny(rollout.findKeys(), new KeyPatterns(orEmpty(request.keys())));
@@ -207,17 +215,18 @@ public final class PromotionService {
 
     private PromotionPlan plan(
             Principal caller,
-            PromotionScope scope,
+            FilePairing pairs,
             PromoteRequest request,
-            Function<EditProtection.Candidate, List<CodedWarning>> protection,
+            EditProtection protection,
             EarlierRollouts earlier) {
+        PromotionScope scope = pairs.scope();
         Set<String> unmatched = new LinkedHashSet<>(orEmpty(request.keys()));
         List<FileComparison.Plan> plans = new ArrayList<>();
         Map<Long, String> origins = new TreeMap<>(Comparator.reverseOrder());
         ReleaseAuthors authors = new ReleaseAuthors(store);
         StringBuilder basis = new StringBuilder(scope.from());
         AtomicLong size = new AtomicLong();
-        reader.read(caller, scope, (source, target) -> {
+        reader.read(caller, pairs, (source, target) -> {
             FileComparison comparison = new FileComparison(source, target, secrets, resolver, caller.rights());
             comparison.warnOfMovedWildcards();
             unmatched.removeIf(comparison::hasKey);
@@ -227,8 +236,9 @@ public final class PromotionService {
                     target.file(),
                     select(
                             request,
-                            protection,
-                            mergesIntoRollouts(request) ? earlier.findKeys(target.file()) : KeySet.NONE));
+                            write -> protection.check(write, orEmpty(request.undoEmergency())),
+                            mergesIntoRollouts(request) ? earlier.findKeys(target.file()) : KeySet.NONE,
+                            comparison.findKept(store, comparison.listProtected(protection))));
             if (plan.put() != null) {
                 caller.require(target.file(), Verb.EDIT);
                 requireAccepted(caller, source, request);
@@ -260,7 +270,7 @@ public final class PromotionService {
                 caller,
                 authors,
                 new PromotionPlan(
-                        scope,
+                        pairs,
                         plans,
                         origins.values().stream().distinct().toList(),
                         authors.toList(),
@@ -277,20 +287,22 @@ public final class PromotionService {
     private static FileComparison.Selection select(
             PromoteRequest request,
             Function<EditProtection.Candidate, List<CodedWarning>> protection,
-            KeySet rollingOut) {
+            KeySet rollingOut,
+            Map<String, KeepReason> kept) {
         return new FileComparison.Selection(
                 new KeyPatterns(orEmpty(request.keys())),
                 Boolean.TRUE.equals(request.prune()),
                 !orEmpty(request.file()).isEmpty(),
                 Boolean.TRUE.equals(request.copySecrets()),
                 protection,
-                rollingOut);
+                rollingOut,
+                kept);
     }
 
-    private static boolean mayPromote(Principal caller, PromotionScope scope, Coordinate file) {
-        return scope.includes(file)
+    private static boolean mayPromote(Principal caller, FilePairing pairs, Coordinate file) {
+        return pairs.includes(file)
                 && caller.rights().allows(Verb.EDIT, file)
-                && caller.rights().allows(Verb.READ, scope.toSource(file));
+                && caller.rights().allows(Verb.READ, pairs.toSource(file));
     }
 
     /** A release can be current although its instances reject it, for example if none of them voted in time. */

@@ -1,5 +1,5 @@
 /**
- * Compares environments and copies differences from one to the other. A promotion is a change request, so the target's
+ * Compares environments and copies changes from one to the other. A promotion is a change request, so the target's
  * approvals and freeze windows apply.
  */
 @NullMarked

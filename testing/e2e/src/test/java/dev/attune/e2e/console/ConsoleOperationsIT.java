@@ -96,6 +96,7 @@ class ConsoleOperationsIT extends ConsoleFixture {
         String writer = createPublisher("writer");
         for (String name : List.of("a.yaml", "b.yaml")) {
             server.put("reviewed", "shop", name, "pool: 10\n");
+            server.put("written", "shop", name, "pool: 10\n");
             api(writer, "PUT", "envs/written/apps/shop/files/" + name, "pool: 20\n");
         }
         api("PUT", "envs/reviewed/settings", "{\"approvals\": 1}");
@@ -121,6 +122,7 @@ class ConsoleOperationsIT extends ConsoleFixture {
     @Test
     @OnlyInLongRun
     void scheduledPromotion_waits_andReleasesOnlyWhatWasReviewed() throws Exception {
+        server.put("early", "shop", "a.yaml", "pool: 10\n");
         server.put("early", "shop", "a.yaml", "pool: 20\n");
         server.put("late", "shop", "a.yaml", "pool: 10\n");
         browser.open("envs/late/compare?from=early");
@@ -231,6 +233,7 @@ class ConsoleOperationsIT extends ConsoleFixture {
     void retriedPromotion_keepsItsAuthors() throws Exception {
         String ann = createPublisher("ann");
         server.put("retried", "shop", "a.yaml", "pool: 10\n");
+        server.put("tried", "shop", "a.yaml", "pool: 10\n");
         api(ann, "PUT", file("tried"), "pool: 20\n");
         api("PUT", "envs/retried/settings", "{\"approvals\": 1}");
         browser.open("envs/retried/compare?from=tried");

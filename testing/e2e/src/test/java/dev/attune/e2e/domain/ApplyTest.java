@@ -53,13 +53,12 @@ final class ApplyTest extends SharedNodeFixture {
         ok(author, "apply large large --strategy atomic");
         assertThat(changes("large", "REVIEW")).hasSize(1);
         String id = changes("large", "REVIEW").get(0);
-        ok("change approve large " + id);
         try (AttuneClient client = connect();
                 Config instance = client.config(InstanceSpec.of("i1", "large", "orders"))) {
             Centre.until(
                     "the instance is listed", () -> ok("instances large/orders").contains("i1"));
-            assertThat(ok(author, "apply large large --strategy atomic --wait"))
-                    .contains(" released", "Released as change " + id);
+            ok("change approve large " + id);
+            assertThat(ok(author, "change release large " + id + " --wait")).contains(" released");
             assertThat(instance.getInt("k100", 0) + instance.getInt("k519", 0)).isEqualTo(4);
         }
         ok("environment settings large-copy --approvals 1");
@@ -67,7 +66,7 @@ final class ApplyTest extends SharedNodeFixture {
         String promotion = changes("large-copy", "REVIEW").get(0);
         // The administrator wrote one of the promoted releases.
         ok(node.as("large-reviewer", "publisher"), "change approve large-copy " + promotion);
-        assertThat(ok(author, "promote large large-copy --yes")).contains("released as change " + promotion);
+        assertThat(ok(author, "promote large large-copy --yes")).contains("nothing to promote");
         assertThat(changes("large-copy", "RELEASED")).hasSize(1);
         assertThat(ok("get large-copy/orders/f519.yaml")).isEqualTo("k519: 2\n");
         ok("change rollback large " + id);
@@ -85,6 +84,7 @@ final class ApplyTest extends SharedNodeFixture {
 
     @Test
     void referenceToALaterFileOfAChange_getsItsNewValue() throws Exception {
+        put("order-from/a/z.yaml", "host: old\n");
         put("order-from/a/z.yaml", "host: new\n");
         put("order-from/a/b.yaml", "url: x-${a/z.yaml#host}\n");
         put("order-to/a/z.yaml", "host: old\n");
@@ -318,7 +318,8 @@ final class ApplyTest extends SharedNodeFixture {
                         .run("", "change", "show", "copied", id, "-o", "json")
                         .text())
                 .doesNotContain("hunter2");
-        assertThat(ok("promote copied copied-next --copy-secrets")).contains("releases [1] still show password");
+        assertThat(ok("promote copied/a/app.yaml copied-next --key password"))
+                .contains("releases [1] still show password");
     }
 
     @Test
@@ -364,8 +365,8 @@ final class ApplyTest extends SharedNodeFixture {
         write("gated/attune.json", manifest.replace("false", "true"));
         ok(author, "apply gated gated");
         String second = changes("gated", "REVIEW").get(0);
-        ok("change approve gated " + second);
         ok("file settings gated/b/t.yaml --owner somebody");
+        assertThat(ok("change approve gated " + second)).contains("its release has failed");
         assertThat(exits(4, "change release gated " + second)).contains("were modified after the change");
         ok("file settings gated/b/t.yaml --owner=");
         ok(author, "apply gated gated --wait");
@@ -407,7 +408,6 @@ final class ApplyTest extends SharedNodeFixture {
 
         assertThat(changes("review", "REVIEW")).hasSize(1);
         ok("change approve review " + changes("review", "REVIEW").get(0));
-        assertThat(ok(author, "apply review review --prune")).contains("Released as change");
         assertThat(ok("application effective review/a --reveal"))
                 .contains("second")
                 .doesNotContain("old.yaml");

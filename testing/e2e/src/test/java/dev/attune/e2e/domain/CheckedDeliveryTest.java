@@ -39,6 +39,7 @@ final class CheckedDeliveryTest extends VotingFixture {
             })
     void rejectedWrite_isRefusedWithTheReason_andPublishesNothing(String command) throws Exception {
         write("source/app.properties", "size=bad\n");
+        put(environment + "-source/orders/app.properties", "size=1\n");
         put(environment + "-source/orders/app.properties", "size=bad\n");
         Config instance = connect("i1", new Pool());
 

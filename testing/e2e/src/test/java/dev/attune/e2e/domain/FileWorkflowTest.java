@@ -229,10 +229,11 @@ final class FileWorkflowTest {
 
     @Test
     void promotion_keepsSpecificKeysAndCommentsAndEncryptsAgain() {
+        put("staging/shop/a.yaml", "db: {url: live}\nsize: 1\nhosts: [a, b]\n");
+        put("prod/shop/a.yaml", "# ours\ndb: {url: live}\nsize: 1\nhosts: [a, b]\nown: 1\npw: '{secret}old'\n");
         put(
                 "staging/shop/a.yaml",
                 "db: {url: stage, ssl: true}\nsize: 2\nhosts: [a]\nkey: '{secret}hunter2'\npw: plain\n");
-        put("prod/shop/a.yaml", "# ours\ndb: {url: live}\nsize: 1\nhosts: [a, b]\nown: 1\npw: '{secret}old'\n");
         run("file settings prod/shop/a.yaml --environment-key *.url");
 
         assertThat(run("promote staging/shop prod --dry-run"))
@@ -264,6 +265,7 @@ final class FileWorkflowTest {
         put("whole-from/common/shared.yaml", "a: 1\n");
         run("file settings whole-from/common/shared.yaml --public true");
         put("whole-from/shop/app.yaml", "attune.import: common/shared.yaml\n");
+        put("whole-from/shop/flags.json", split);
         put("whole-from/shop/flags.json", forAll);
         put("whole-to/shop/flags.json", split);
 
@@ -277,9 +279,10 @@ final class FileWorkflowTest {
 
     @Test
     void promotion_needsThePermissionsOfTheSource() throws IOException {
+        put("staging/vault/a.properties", "pw={secret}x\n");
+        put("prod/vault/a.properties", "pw={secret}x\n");
         put("staging/vault/a.properties", "pw={secret}x\nadded={secret}y\n");
         put("staging/hidden/a.properties", "a=1\n");
-        put("prod/vault/a.properties", "pw={secret}x\n");
         run(
                 "token create ci --role scoped --grant staging/vault/*:read --grant prod/*/*:edit,release,read-secret --to ci.token");
         var scoped = new InProcessCli(
@@ -297,6 +300,7 @@ final class FileWorkflowTest {
 
     @Test
     void promotionAndEdit_passTheReleaseGate() throws Exception {
+        put("staging/gate/a.yaml", "n: 1\n");
         put("staging/gate/a.yaml", "n: 500\n");
         put("strict/gate/a.yaml", "n: 1\n");
         put("strict/gate/a.schema.json", "{\"properties\": {\"n\": {\"maximum\": 9}}}");

@@ -132,6 +132,7 @@ class ForecastCommandsTest extends VotingFixture {
     @Test
     void promotion_showsTheForecastOfItsTarget() {
         connectReader();
+        put("test-" + file, "size=1\n");
         put("test-" + file, "size=2\nsise=3\n");
         String promote = "promote test-" + environment + " " + environment + " --fail-on-warning";
 

@@ -154,8 +154,8 @@ final class PipelinesIT {
         assertThat(node.as("max", "publisher")
                         .run("", "change", "approve", "prod", id)
                         .text())
-                .contains("attune change release prod " + id);
-        assertThat(run(pipeline, issuer, true)).contains("Released as change " + id);
+                .contains("change " + id + " is releas");
+        assertThat(run(pipeline, issuer, true)).contains("No changes");
         await().atMost(TIMEOUT).until(() -> instance.getInt("size", 0) == 2);
     }
 

@@ -150,7 +150,9 @@ final class ProductionControlsTest extends SharedNodeFixture {
         assertThat(ok("change show p10 " + id)).contains("requested rollout", "atomic");
         ok(node.as("reviewer10", "publisher"), "change approve p10 " + id);
 
-        assertThat(ok("apply p10/shop strategy --strategy atomic --wait")).contains("Released as change " + id);
+        assertThat(ok("change release p10 " + id + " --strategy atomic --wait")).contains("released");
+        assertThat(ok("rollout list p10")).contains("atomic");
+        assertThat(changes("p10", "RELEASED")).containsExactly(id);
     }
 
     @Test
@@ -158,8 +160,10 @@ final class ProductionControlsTest extends SharedNodeFixture {
         InProcessCli reviewer = node.as("reviewer11", "publisher");
         for (String environment : List.of("s11", "p11")) put(environment + "/shop/a.properties", "size=1\n");
         ok("environment settings p11 --approvals 1");
+        ok("token create editor11 --grant s11/*/*:read --grant p11/*/*:edit --to editor11.token");
+        String submit = "promote s11/shop p11 --token-file " + directory.resolve("editor11.token");
         ok("set s11/shop/a.properties size 2");
-        ok("promote s11/shop p11");
+        ok(submit);
         String reverted = changes("p11", "REVIEW").get(0);
         ok(reviewer, "change approve p11 " + reverted);
         ok("set s11/shop/a.properties size 1");
@@ -168,7 +172,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
         exits(1, "change release p11 " + reverted);
 
         ok("set s11/shop/a.properties size 3");
-        ok("promote s11/shop p11");
+        ok(submit);
         ok(reviewer, "change approve p11 " + changes("p11", "REVIEW").get(0));
         assertThat(ok("promote s11/shop p11")).contains("released as change");
         assertThat(ok("get p11/shop/a.properties")).isEqualTo("size=3\n");

@@ -57,6 +57,7 @@ final class ProtectedKeysTest extends SharedNodeFixture {
 
             assertThat(node.ok(spelling.render(2, 5), "put", "live/" + file)).doesNotContain("warning");
             if (kind == Rule.Kind.ENVIRONMENT_KEY) {
+                put("test/" + file, spelling.render(2, 5));
                 put("test/" + file, spelling.render(3, 500));
                 ok("promote test/" + file.split("/", 2)[0] + " live -y");
                 assertThat(ok("get live/" + file)).contains("other: 3").doesNotContain("500");
@@ -95,10 +96,10 @@ final class ProtectedKeysTest extends SharedNodeFixture {
             names = {"SCHEMA", "ENVIRONMENT_KEY"})
     void keyThatLeavesItsFile_isReported(Rule.Kind kind) {
         String file = "live/" + protect(kind, Spelling.NESTED);
-        String profile = file.replace("a.yaml", "a-eu.yaml");
+        String other = file.replace("a.yaml", "b.yaml");
 
-        assertThat(node.ok("other: 500", "put", profile)).doesNotContain("warning");
-        assertThat(ok("set " + profile + " db.pool.maxSize 500"))
+        assertThat(node.ok("other: 500", "put", other)).doesNotContain("warning");
+        assertThat(ok("set " + other + " db.pool.maxSize 500"))
                 .containsAnyOf("has no schema", "a promotion can copy it");
         assertThat(node.ok("other: 1", "put", file)).contains("matches nothing");
         assertThat(ok("set " + file + " more 1")).doesNotContain("warning");

@@ -28,6 +28,7 @@ final class QueuedRolloutTest extends VotingFixture {
                     case "change" -> "change release " + environment + " " + createChange("size=2");
                     case "release" -> release("size=2");
                     default -> {
+                        put("from-" + file, "size=1\n");
                         put("from-" + file, "size=2\n");
                         yield "promote from-" + environment + " " + environment;
                     }

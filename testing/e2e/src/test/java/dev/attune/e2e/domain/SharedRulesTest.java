@@ -55,15 +55,28 @@ final class SharedRulesTest extends SharedNodeFixture {
     }
 
     @Test
+    void sharedFile_isComparedWithTheSchemaOfAServicesOtherFile() throws IOException {
+        addSchema("vets");
+        String shared = live + "/application/more.yml";
+        put(shared, "other: 1");
+        ok("file settings " + shared + " --public true");
+        put(live + "/vets/more.yml", "attune.import: application/more.yml");
+
+        assertThat(ok("set " + shared + " db.maxSize 500"))
+                .contains("would refuse")
+                .doesNotContain("vets");
+    }
+
+    @Test
     void sharedProfile_isComparedWithTheSchemaOfAService() throws IOException {
         addSchema("vets");
 
-        assertThat(plan("application-prod.yml", "db.maxSize: 500")).contains("would refuse");
+        write(live + "/application-prod.yml", "db.maxSize: 500");
+        assertThat(exits(2, "apply " + live + " " + live + " --from spring --profile prod"))
+                .contains("does not match its schema");
         assertThat(apply("application-prod.yml", "db.maxSize: 6")).doesNotContain("warning");
-        assertThat(ok("set " + live + "/application/application-prod.yml db.maxSize 500"))
-                .contains("would refuse")
-                .doesNotContain("vets");
-        ok("set " + live + "/application/application-prod.yml db.maxSize 6");
+        assertThat(exits(2, "set " + live + "/application/application-prod.yml db.maxSize 500"))
+                .contains("does not match its schema");
         assertThat(apply("vets-prod.yml", "db: {max-size: 7}")).doesNotContain("warning");
         assertThat(apply("application-prod.yml", "db.maxSize: 600")).doesNotContain("warning");
     }
@@ -98,6 +111,7 @@ final class SharedRulesTest extends SharedNodeFixture {
         assertThat(apply("visits.yml", "other: 1")).doesNotContain("warning");
         assertThat(ok(mark.formatted("visits") + "db")).contains("covers 1 key").doesNotContain("warning");
         apply("pets.yml", "other: 1");
+        ok("apply test " + live + " --from spring");
         write(live + "/visits.yml", "other: 2\ndb.max-size: 500");
         write(live + "/pets.yml", "other: 2\ndb.max-size: 500");
         ok("apply test " + live + " --from spring");

@@ -277,6 +277,7 @@ final class SourceRolloutTest extends VotingFixture {
     }
 
     private String promote(int code, String content, String options) {
+        if (node.cli().run("", "get", "from-" + file).code() != 0) put("from-" + file, "size=10\nlog=info\n");
         put("from-" + file, content);
         return exits(code, "promote from-" + environment + " " + environment + options);
     }
@@ -312,7 +313,8 @@ final class SourceRolloutTest extends VotingFixture {
                 .contains("has another position");
 
         put(rules, before);
-        assertThat(exits(0, "promote" + arguments)).doesNotContain("order matters");
+        assertThat(exits(0, "promote from-" + rules + " " + environment + " --key access"))
+                .doesNotContain("order matters");
         assertThat(ok("get " + rules + " --reveal"))
                 .contains(deny + "  \"[/**]\"", "url: prod")
                 .doesNotContain("test");

@@ -168,6 +168,7 @@ final class WriteHistoryTest extends VotingFixture {
     void everyWayToWrite_endsWithTheKeyStatuses(String command) {
         connect("i1", new Pool()).getString("size", "");
         AtomicInteger sizes = new AtomicInteger(1);
+        put(environment + "-source/orders/app.properties", "size=1");
 
         // On a busy machine, a command can stop waiting before the statuses arrive.
         await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {

@@ -125,7 +125,7 @@ record Door(String checks, String before, String steps) {
                 "apply prod source",
                 "",
                 "promote test/shop prod",
-                "put test/shop/app.yaml -f new.yaml",
+                "promote prod/shop test; put test/shop/app.yaml -f new.yaml",
                 "change release prod $CHANGE",
                 DRAFT);
         commands.keySet().stream().sorted().forEach(command -> {

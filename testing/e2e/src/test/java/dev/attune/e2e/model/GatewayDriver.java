@@ -18,6 +18,8 @@ final class GatewayDriver {
     private final SourceFolder source;
     final boolean promotes;
     private final Set<String> files = new TreeSet<>();
+    /** The files whose next promotion selects all keys. */
+    final Set<String> overwritten = new TreeSet<>();
 
     GatewayDriver(InMemoryNode node, SourceFolder source, boolean promotes) {
         this.node = node;
@@ -42,6 +44,7 @@ final class GatewayDriver {
                     URI.create("/api/v1/envs/staging" + pathOf(each)),
                     (each.equals(file) ? text : "").getBytes(StandardCharsets.UTF_8));
         Map<String, Object> request = new HashMap<>(Map.of("from", "staging"));
+        if (overwritten.remove(file)) request.putAll(Map.of("application", "shop", "file", file, "keys", List.of("*")));
         if (flags.contains(Flag.OVERRULE)) request.put("undoEmergency", List.of("*"));
         if (flags.contains(Flag.STAGED))
             request.put(

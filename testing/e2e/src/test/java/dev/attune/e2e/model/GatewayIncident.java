@@ -47,6 +47,7 @@ final class GatewayIncident {
         requireHarmless();
 
         String stoppedFile = file;
+        boolean edited = false;
         for (int left = 1 + random.nextInt(5); left > 0; left--) {
             switch (random.nextInt(8)) {
                 case 0 -> log.add("rerun");
@@ -54,7 +55,10 @@ final class GatewayIncident {
                     file = "new-" + file;
                     log.add("rename");
                 }
-                case 2 -> setThirdValue(stoppedFile);
+                case 2 -> {
+                    setThirdValue(stoppedFile);
+                    edited = true;
+                }
                 case 3 -> log.add(commit("CRLF", gateway -> gateway.lineEnd = "\r\n"));
                 default -> log.add(commitUnrelated());
             }
@@ -62,6 +66,8 @@ final class GatewayIncident {
             requireHarmless();
             assertThat(response.text()).as("the refusal after %s", log).contains("--undo-rollback");
         }
+        // A promotion replaces an operator's value only on request.
+        if (edited) product.overwritten.add(stoppedFile);
         repair(commits.subList(harmful, stoppedEnd));
         requireDelivered(commitUnrelated(), Set.of());
         return log.size() - 1;

@@ -54,6 +54,7 @@ class IntendedWritesTest {
         node = runner.createProtectingNode();
         commit(200, 10);
         ok("apply prod source");
+        ok("promote prod/shop test");
         node.reportInstances();
         send("PUT", "/settings", "{\"protect\": true}");
         Files.writeString(directory.resolve("page.yaml"), "status: 503\n");
@@ -216,14 +217,13 @@ class IntendedWritesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"apply prod source", "promote test/shop prod"})
-    void pipelineWithApprovals_releasesTheIntendedChangeInItsNextRun(String command) throws IOException {
+    void pipelineWithApprovals_releasesTheIntendedChangeOnApproval(String command) throws IOException {
         send("PUT", "/settings", "{\"protect\": true, \"approvals\": 1}");
         commit(503, 10);
         assertThat(run("carl", "put test/shop/app.yaml -f page.yaml").succeeded())
                 .isTrue();
-        approve(findChange(ok(command + " --intended")));
 
-        ok(command);
+        approve(findChange(ok(command + " --intended")));
 
         assertThat(listStatuses()).containsOnly("503");
     }

@@ -79,6 +79,7 @@ final class MigrationTest {
         cli.ok("user=shop\npassword=second\n", "put", DATABASE);
         assertThat(ok("get " + DATABASE)).doesNotContain("second");
 
+        cli.ok("user=shop\n", "put", "staging/shop/db.properties");
         cli.ok("user=other\npassword={secret}of-staging\n", "put", "staging/shop/db.properties");
         ok("promote staging/shop prod -y");
         assertThat(ok("get " + DATABASE + " --reveal")).contains("user=other", "password=second");

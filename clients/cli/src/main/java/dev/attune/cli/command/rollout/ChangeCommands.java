@@ -213,6 +213,7 @@ public final class ChangeCommands {
                     .id();
             if (!context.json())
                 context.terminal().say("To request approval, run: attune change submit " + environment + " " + id);
+            ChangeSubmitter.announceTime(context, body);
             return 0;
         }
 
@@ -291,6 +292,8 @@ public final class ChangeCommands {
                 if (details.intended() != null)
                     out.append(
                             "the effect is intended: no canary, and no undo for 503 or 4xx responses, redirects, slowness or unreadiness\n");
+                if (details.releasesOnApproval() != null && change.state().equals("REVIEW"))
+                    out.append("the last approval releases it\n");
                 if (details.releaseAt() != null)
                     out.append("requested time " + TimeFormatter.show(details.releaseAt()) + "\n");
                 if (details.rollout() != null)
@@ -390,12 +393,16 @@ public final class ChangeCommands {
                     .queryUnlessEmpty("message", hasReason(step) ? message.text() : "")
                     .queryUnlessEmpty("digest", digest);
             ChangeInfo change = sendAndPrint(context, context.client(), ApiRequest.of("POST", path));
-            if (step.equals("approve") && !context.json()) context.terminal().say(describeNextStep(change));
+            if (step.equals("approve") && !change.state().equals("RELEASED") && !context.json())
+                context.terminal().say(describeNextStep(change));
             return 0;
         }
 
         private String describeNextStep(ChangeInfo change) {
             if (change.state().equals("REVIEW")) return "It needs another approval.";
+
+            if (change.state().equals("RELEASING"))
+                return "To follow it, run: attune change release " + environment + " " + id + " --wait";
             if (change.due() != null) return "It will be released at " + TimeFormatter.show(change.due()) + ".";
             return "To release it, run: attune change release " + environment + " " + id;
         }
@@ -458,7 +465,8 @@ public final class ChangeCommands {
             ApiPath path = path(environment).resolve(id);
             if (emergency.isGiven() && how.given())
                 throw new IllegalArgumentException("--emergency takes no rollout options");
-            if (!how.checkGiven(context)) {
+            if (!how.checkGiven(context)
+                    || isReleased(client.get(path, ChangeInfo.class).body())) {
                 ApiPath release = emergency
                         .addTo(intended.addTo(path.resolve("release")))
                         .queryUnlessEmpty("message", message.text());
@@ -481,6 +489,10 @@ public final class ChangeCommands {
                                     ApiRequest.json("POST", intended.addTo(path.resolve("rollout")), body),
                                     RolloutInfo.class));
             return how.started(context, client, environment, started);
+        }
+
+        private static boolean isReleased(ChangeInfo change) {
+            return Set.of("RELEASING", "RELEASED").contains(change.state());
         }
 
         /** A change replaces no value that its reviewers have not seen. One that is not approved fails without waiting. */

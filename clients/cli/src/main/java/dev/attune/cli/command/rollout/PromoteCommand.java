@@ -44,8 +44,8 @@ import picocli.CommandLine.Parameters;
 /** The command {@code attune promote}. */
 @Command(
         description = {
-            "Copy files or keys from one environment to another.",
-            "Environment-specific keys and the target's secrets are skipped, and new secrets arrive without a value. Lists and flags are copied whole. If the target environment requires approvals, a change request is submitted, which a later run releases."
+            "Copy the changes of one environment to another.",
+            "Keys that have always differed or were changed in the target, environment-specific keys and the target's secrets are skipped, and new secrets arrive without a value. Lists and flags are copied whole. If the target environment requires approvals, a change request is submitted, which a later run releases."
         })
 public final class PromoteCommand extends BaseCommand implements CreatesNames {
     @Parameters(
@@ -63,7 +63,8 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
     @Option(
             names = "--key",
             paramLabel = "PATTERN",
-            description = "Only this key of the file and the keys below it; * matches anything. Repeatable.")
+            description =
+                    "Copy only this key of the file and the keys below it, even if it has always differed; * matches anything. Repeatable.")
     List<String> keys = new ArrayList<>();
 
     @Option(names = "--prune", description = "Also remove the keys that only the target has.")

@@ -18,21 +18,29 @@ public final class ChangeSubmitter {
         String id = client.call(ApiRequest.json("POST", changes, request), ChangeInfo.class)
                 .body()
                 .id();
-        print(
-                context,
-                environment,
-                client.call(ApiRequest.of("POST", changes.resolve(id, "submit")), ChangeInfo.class));
+        ApiResponse<ChangeInfo> submitted =
+                client.call(ApiRequest.of("POST", changes.resolve(id, "submit")), ChangeInfo.class);
+        print(context, environment, submitted);
+        if (submitted.body().state().equals("REVIEW")) announceTime(context, request);
+    }
+
+    /** Prints the requested release time of a change that is not approved yet. */
+    public static void announceTime(CommandContext context, ChangeRequest request) {
+        if (request.releaseAt() != null && !context.json())
+            context.terminal()
+                    .say("Once it is approved, it is scheduled for " + TimeFormatter.show(request.releaseAt()) + ".");
     }
 
     /** Prints the command that takes a submitted request further. */
     public static void print(CommandContext context, String environment, ApiResponse<ChangeInfo> submitted) {
         String id = submitted.body().id();
-        context.answer(
-                submitted,
-                change -> "change " + id
-                        + (change.state().equals("REVIEW")
-                                ? " needs approval: attune change approve "
-                                : " needs no approval: attune change release ")
-                        + environment + " " + id);
+        context.answer(submitted, change -> {
+            if (change.due() != null) return "change " + id + " is scheduled for " + TimeFormatter.show(change.due());
+            return "change " + id
+                    + (change.state().equals("REVIEW")
+                            ? " needs approval: attune change approve "
+                            : " needs no approval: attune change release ")
+                    + environment + " " + id + (change.note() == null ? "" : "\n" + change.note());
+        });
     }
 }

@@ -10,6 +10,7 @@ import dev.attune.model.config.Coordinate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Formats differences between environments as the changes that they would make to the target. */
 public final class ComparisonText {
@@ -30,6 +31,7 @@ public final class ComparisonText {
                                     : "";
                     };
             lines.add(FileAddress.show(new Coordinate(comparison.to(), file.application(), file.cluster(), file.file()))
+                    + formatSource(file.sourceFile())
                     + note
                     + (file.environmentSpecific() ? " (environment-specific)" : ""));
             for (ComparedKey key : file.keys())
@@ -47,7 +49,9 @@ public final class ComparisonText {
             String note = !file.changed()
                     ? ""
                     : file.targetRelease() == 0 ? " (new)" : file.keys().isEmpty() ? " (replaced)" : "";
-            lines.add(FileAddress.show(new Coordinate(target, file.application(), file.cluster(), file.file())) + note);
+            lines.add(FileAddress.show(new Coordinate(target, file.application(), file.cluster(), file.file()))
+                    + formatSource(file.sourceFile())
+                    + note);
             file.keys().forEach(key -> lines.add(formatChange(key)));
             file.lines().forEach(line -> lines.add("  " + line));
             for (ComparedKey key : file.skipped())
@@ -59,9 +63,21 @@ public final class ComparisonText {
         return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
     }
 
+    private static String formatSource(@Nullable String name) {
+        return name == null ? "" : " (from " + name + ")";
+    }
+
     private static String explainSkip(String target, ComparedKey key) {
         if (key.environmentSpecific()) return "environment-specific";
         if (key.status().equals("target-only")) return "only in " + target;
+        if (key.kept() != null)
+            return switch (key.kept()) {
+                        case "changed-in-target" -> "changed in " + target;
+                        case "changed-in-both" -> "changed in both environments";
+                        case "history-incomplete" -> "the retained releases do not show who changed it";
+                        case "own-profile" -> target + " has no file for its own profile";
+                        default -> "has always differed";
+                    } + "; to copy it, name the file and --key" + (key.key().equals("*") ? " '*'" : "");
         if (key.status().equals("not-compared")) return "a secret that you may not read";
         return key.key().equals("*")
                 ? "it has secrets; to copy it, name the file, and add --copy-secrets for their values"

@@ -5,6 +5,7 @@ import java.util.Locale;
 /** The kinds of warnings. Pipelines accept a warning by its code, so never rename one. The manual's reference describes each. */
 public enum WarningCode {
     // Evident accidents, which are refused unless they are accepted
+    BREAKS_FILES,
     EMPTY_CONTENT,
     HIDES_KEYS,
     SIMILAR_NAME,

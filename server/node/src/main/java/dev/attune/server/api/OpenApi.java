@@ -64,6 +64,8 @@ public final class OpenApi {
         if (route.permission() != Permission.PUBLIC) security.addObject().putArray("token");
         List<ApiHeader> headers = new ArrayList<>(route.contract().headers());
         headers.add(ApiHeader.CODED_WARNINGS);
+        if (!route.method().equals("GET") && route.path().startsWith(API + "envs/"))
+            headers.add(ApiHeader.ACCEPT_WARNING);
         // The listener evaluates these conditions for every read that has an ETag.
         boolean conditional = route.method().equals("GET") && headers.contains(ApiHeader.ETAG);
         if (conditional) headers.addAll(List.of(ApiHeader.IF_MATCH, ApiHeader.IF_NONE_MATCH));

@@ -1,17 +1,16 @@
 package dev.attune.services.imports;
 
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.resolve.FileName;
 import dev.attune.config.settings.FileSettings;
-import dev.attune.model.AttuneException;
+import dev.attune.http.Accidents;
 import dev.attune.model.Bytes;
-import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
-import dev.attune.services.files.CatalogEntry;
 import dev.attune.services.files.CatalogReader;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -27,8 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Finds writes that leave a file without its import or schema. Each check returns a warning, or fails with
- * {@code FAILED_PRECONDITION} in a strict environment unless the write is forced. Thread-safe; blocks.
+ * Finds writes that leave a file without its import or schema. Each check refuses such a write as an accident,
+ * and returns a note if it is forced or accepted. Thread-safe; blocks.
  */
 public final class DependencyCheck {
     private static final int NAMED_MAX = 5;
@@ -118,9 +117,7 @@ public final class DependencyCheck {
                 .limit(NAMED_MAX)
                 .map(String::valueOf)
                 .collect(Collectors.joining(", ", "", files.size() > NAMED_MAX ? ", ..." : "")));
-        Optional<KeyValue> entry = reads.one(CatalogEntry.key(file.environment(), ""), ReadLevel.LINEARIZABLE);
-        if (force || !CatalogEntry.decode(entry.orElse(null)).strict()) return Optional.of(problem);
-        throw new AttuneException(
-                ErrorCode.FAILED_PRECONDITION, problem + " (expected: correct those files first, or use force)");
+        if (!force) Accidents.refuse(WarningCode.BREAKS_FILES, problem + ".");
+        return Optional.of(problem);
     }
 }

@@ -85,7 +85,7 @@ public final class PublishRoutes implements Routes {
         table.add(WriteRequests.delivering(WriteRequests.publishing(
                         Route.post(FILE + "/rollback", Permission.PUBLISH, "rollbackFile", this::rollback)))
                 .query("to", "number of the release whose text becomes current again")
-                .query("force", "true to roll back in a strict environment although an imported file was deleted")
+                .query("force", "true to roll back although an imported file was deleted")
                 .needs(Verb.ROLLBACK)
                 .summary("Make a new release with the text of an earlier one."));
         table.add(FileRequests.onFile(

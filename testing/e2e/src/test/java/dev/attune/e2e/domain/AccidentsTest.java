@@ -125,6 +125,7 @@ final class AccidentsTest extends SharedNodeFixture {
                 "diff %s live",
                 "diff live %s",
                 "history %s",
+                "list %s",
                 "change list %s",
                 "instances %s --restart-required",
                 "instances %s/shop -o json"

@@ -146,9 +146,9 @@ final class FileWorkflowTest {
     }
 
     private void assertReported(String command, String problem) {
-        boolean strict = command.contains("exact/");
-        if (strict) assertThat(refused(command)).contains(problem);
-        ProcessResult result = cli.run("", (strict ? command + " --force" : command).split(" "));
+        assertThat(cli.runAsTyped("", command.split(" ")).err()).contains(problem, "--accept-warning breaks-files");
+        String option = command.contains("exact/") ? " --force" : " --accept-warning breaks-files";
+        ProcessResult result = cli.runAsTyped("", (command + option).split(" "));
         assertThat(result.code()).isZero();
         assertThat(result.err()).contains("warning: ", problem);
     }

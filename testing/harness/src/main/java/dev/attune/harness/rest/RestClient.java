@@ -26,7 +26,8 @@ import javax.net.ssl.SSLContext;
 /** Sends requests to one server, by default over HTTP/1.1. Immutable. */
 public final class RestClient {
     /** The warning codes of what tests do on purpose to set up their data, such as a rule before the first file of its environment. */
-    public static final String SET_UP_WARNINGS = "empty-content,hides-keys,similar-name,unknown-environment";
+    public static final String SET_UP_WARNINGS =
+            "breaks-files,empty-content,hides-keys,similar-name,unknown-environment";
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient SHARED =

@@ -23,12 +23,14 @@ import dev.attune.config.edit.TypoFinder;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.template.TemplateRenderer;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -91,6 +93,10 @@ public final class PutCommand extends BaseCommand implements CreatesNames {
                 ? given.getBytes(StandardCharsets.UTF_8)
                 : InputReader.read(source == null ? "-" : source, context.terminal(), context.workingDirectory());
 
+        // The node cannot check an encrypted template.
+        Optional<AttuneException> broken =
+                secret ? TemplateRenderer.findSyntaxError(file.file(), Bytes.wrap(text)) : Optional.empty();
+        if (broken.isPresent()) throw broken.get();
         byte[] content = secret
                 ? SecretMarks.markWholeFile(Bytes.wrap(text), format == Format.BINARY)
                         .unsafeArray()
@@ -110,8 +116,6 @@ public final class PutCommand extends BaseCommand implements CreatesNames {
         for (String warning : TypoFinder.findWarnings(
                 format == null ? Format.of(file.file()) : format, TextFile.shown(Bytes.wrap(text))))
             context.terminal().say("warning: " + warning);
-        TemplateRenderer.findSyntaxError(file.file(), Bytes.wrap(text))
-                .ifPresent(error -> context.terminal().say("warning: " + error.getMessage()));
         if (release.body().info().release() == 1 && argument.cluster == null) OverlayNote.print(context, file);
         PolicyPreview.print(context, file, text);
         if (file.file().endsWith(".policy")) RuleReport.printCoverage(context, file);

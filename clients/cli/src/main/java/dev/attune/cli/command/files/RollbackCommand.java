@@ -74,7 +74,7 @@ public final class RollbackCommand extends BaseCommand {
     @Option(names = "--delete-new", description = "With --to, also delete the files that were created since.")
     boolean deleteNew;
 
-    @Option(names = "--force", description = "Roll back in a strict environment even if an imported file was deleted.")
+    @Option(names = "--force", description = "Roll back even if an imported file was deleted.")
     boolean force;
 
     @Mixin

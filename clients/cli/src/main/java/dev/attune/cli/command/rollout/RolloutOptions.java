@@ -165,6 +165,8 @@ final class RolloutOptions {
     /** Returns the body that starts a rollout. The rollout of a change has no files of its own. */
     StartRolloutRequest body(CommandContext context, String message, List<StartRolloutRequest.Edit> files)
             throws IOException {
+        if (!stages.isEmpty() && strategy != Strategy.staged)
+            throw new IllegalArgumentException("--stage needs --strategy staged");
         warnOfIgnoredOptions(context.terminal());
         return new StartRolloutRequest(
                 emptyToNull(message),
@@ -190,7 +192,6 @@ final class RolloutOptions {
     private void warnOfIgnoredOptions(Terminal terminal) {
         if (restart == null && !restarts.all && restarts.isGiven())
             terminal.say("warning: --restart-batch and --restart-timeout have no effect without --restart");
-        if (!stages.isEmpty()) warnUnless(Strategy.staged, "--stage", terminal);
         if (inconclusive != null) warnUnless(Strategy.staged, "--on-inconclusive", terminal);
         if (quorum != null && strategy != null) warnUnless(Strategy.atomic, "--quorum", terminal);
     }

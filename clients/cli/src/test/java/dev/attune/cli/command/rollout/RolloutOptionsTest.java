@@ -2,6 +2,7 @@ package dev.attune.cli.command.rollout;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.cli.command.support.CommandContext;
@@ -32,11 +33,13 @@ final class RolloutOptionsTest {
         parse("--quorum=50");
         assertThat(errors.toString(UTF_8)).isEmpty();
 
-        parse("--stage=1", "--on-inconclusive=hold");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> parse("--stage=1"))
+                .withMessageContaining("--strategy staged");
+        parse("--on-inconclusive=hold");
         parse("--quorum=50", "--strategy=immediate");
         assertThat(errors.toString(UTF_8).lines())
                 .containsExactly(
-                        "warning: --stage has no effect without --strategy staged",
                         "warning: --on-inconclusive has no effect without --strategy staged",
                         "warning: --quorum has no effect without --strategy atomic");
     }

@@ -42,6 +42,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +73,7 @@ public final class ApiClient {
     private final Set<String> acceptedCodes = new TreeSet<>();
     private String delivery = "";
     private OptionalLong votes = OptionalLong.empty();
-    private OptionalLong write = OptionalLong.empty();
+    private List<Long> writes = List.of();
     private boolean retries = true;
     private Cancellation cancellation = new Cancellation(never -> {});
     private Consumer<CodedWarning> warnings = warning -> {};
@@ -218,9 +219,9 @@ public final class ApiClient {
             HttpResponse<InputStream> response = sendAttempts(request, cancellation::requireNotRequested);
             // The command that follows such a rollout cancels it.
             if (cancellation.isRequested()
-                    && write.isPresent()
+                    && hasStoredWrite()
                     && !request.path().mayStartRollout())
-                throw Cancellation.describeAsTooLate(environment.get(), write.getAsLong());
+                throw Cancellation.describeAsTooLate(environment.get(), writes.get(writes.size() - 1));
             return response;
         } finally {
             cancellation.end();
@@ -254,7 +255,7 @@ public final class ApiClient {
 
     /** Returns whether the last request that was no read has stored a write. */
     public boolean hasStoredWrite() {
-        return write.isPresent();
+        return !writes.isEmpty();
     }
 
     private HttpResponse<InputStream> sendAttempts(ApiRequest request, Runnable beforeAttempt) {
@@ -349,9 +350,12 @@ public final class ApiClient {
 
     private HttpResponse<InputStream> awaitInstances(ApiRequest request, HttpResponse<InputStream> response) {
         if (request.method().equals("GET")) return response;
-        for (String each : response.headers().allValues("Attune-Write"))
-            messages.accept("stored as write " + SafeText.line(each));
-        write = response.headers().firstValueAsLong("Attune-Write");
+        // A proxy may join the headers of several writes.
+        writes = response.headers().allValues("Attune-Write").stream()
+                .flatMap(each -> Stream.of(each.split(" *, *")))
+                .map(Long::valueOf)
+                .toList();
+        for (long each : writes) messages.accept("stored as write " + each);
         delivery = response.headers().firstValue("Attune-Delivery").orElse("");
         votes = response.headers().firstValueAsLong("Attune-Votes");
         response.headers()
@@ -360,9 +364,9 @@ public final class ApiClient {
         return response;
     }
 
-    /** Returns the arguments by which a rollout command names the rollout of this client's last request: by its write, if it stored one. */
+    /** Returns the arguments by which a rollout command names the rollout of this client's last request: by its write, if it stored exactly one. */
     public String nameRollout(String environment, Object rollout) {
-        return environment + " " + (write.isPresent() ? "--write " + write.getAsLong() : rollout);
+        return environment + " " + (writes.size() == 1 ? "--write " + writes.get(0) : rollout);
     }
 
     /** Returns what the instances did with this client's last write, if they voted on it. */
@@ -478,11 +482,9 @@ public final class ApiClient {
                 && !code.name().equals(name))
             throw new IOException("a proxy got no response from the node (HTTP " + response.statusCode() + ")");
         String summary = title.isEmpty() ? "HTTP status " + response.statusCode() : title;
-        // The server's advice is the same for every error of a code, and is written for HTTP clients.
-        String next = code == ErrorCode.OUTCOME_UNKNOWN && !detail.contains("Run: ") ? CHECK_OUTCOME : "";
         var message = new StringBuilder(detail.isEmpty() ? summary : detail);
-        if (!next.isEmpty())
-            message.append(message.toString().endsWith(".") ? " " : ". ").append(next);
+        // The server's advice is the same for every error of a code, and is written for HTTP clients.
+        if (code == ErrorCode.OUTCOME_UNKNOWN) message.append('\n').append(CHECK_OUTCOME);
         if (detail.isEmpty() && title.isEmpty() && text.length > 0) {
             message.append(": ").append(new String(text, 0, Math.min(text.length, 200), StandardCharsets.UTF_8));
         }

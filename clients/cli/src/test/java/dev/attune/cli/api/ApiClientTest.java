@@ -72,6 +72,22 @@ final class ApiClientTest {
     }
 
     @Test
+    void severalWrites_areAllNamed_alsoIfAProxyHasJoinedTheirHeaders() {
+        List<String> messages = new CopyOnWriteArrayList<>();
+        server.createContext("/api/v1/rotate", exchange -> {
+            exchange.getResponseHeaders().put("Attune-Write", List.of("7, 9", "12"));
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+        ApiClient client = new ApiClient(connect(20), messages::add);
+
+        client.call(ApiRequest.of("POST", ApiPath.of("rotate")));
+
+        assertThat(messages).containsExactly("stored as write 7", "stored as write 9", "stored as write 12");
+        assertThat(client.nameRollout("prod", 3)).isEqualTo("prod 3");
+    }
+
+    @Test
     void queuedWrite_isRecognizedByItsHeader() {
         String detail = "Wait (rollout 1)";
         List<String> messages = new CopyOnWriteArrayList<>();

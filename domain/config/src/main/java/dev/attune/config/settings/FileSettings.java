@@ -86,6 +86,7 @@ public record FileSettings(
      */
     public Map<String, String> readAttributes(String prefix) {
         Map<String, String> attributes = new TreeMap<>();
+        if (tags.isEmpty()) return attributes;
         for (String tag : tags) {
             int equals = tag.indexOf('=');
             if (tag.startsWith(prefix) && equals >= 0)

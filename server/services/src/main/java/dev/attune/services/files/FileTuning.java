@@ -87,10 +87,10 @@ public final class FileTuning {
 
     /** Returns the keys that differ from their declared values because of an acting policy. */
     List<TunedKey> listTuned() {
-        return listOwned().stream()
-                .filter(each ->
-                        !each.tuned().equals(each.declared()) || !each.earlier().isEmpty())
-                .toList();
+        List<TunedKey> tuned = listOwned();
+        tuned.removeIf(
+                each -> each.tuned().equals(each.declared()) && each.earlier().isEmpty());
+        return tuned;
     }
 
     private List<TunedKey> listOwned() {

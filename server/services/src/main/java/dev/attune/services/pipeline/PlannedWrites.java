@@ -44,11 +44,11 @@ public record PlannedWrites(
 
     /** Returns the files that get another release, or other canary rules. */
     public List<FileMove> listMoves() {
-        return moves.stream()
-                .filter(each -> each.changesOnlyRules() || each.after() != each.before())
-                .map(each -> new FileMove(
-                        each.file(), each.before(), each.changesOnlyRules() ? each.before() : each.after()))
-                .toList();
+        List<FileMove> listed = new ArrayList<>(moves.size());
+        for (Move each : moves)
+            if (each.changesOnlyRules()) listed.add(new FileMove(each.file(), each.before(), each.before()));
+            else if (each.after() != each.before()) listed.add(new FileMove(each.file(), each.before(), each.after()));
+        return listed;
     }
 
     /**

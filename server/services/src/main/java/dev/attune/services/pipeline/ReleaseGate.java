@@ -236,9 +236,10 @@ public final class ReleaseGate {
 
         /** Describes the secrets that a rollback changes. */
         List<String> describeRollback() {
-            return plan.files().stream()
-                    .flatMap(each -> each.resolved().describeRestoredSecrets().stream())
-                    .toList();
+            List<String> notes = new ArrayList<>();
+            for (Plan.PlannedEdit each : plan.files())
+                each.resolved().describeRestoredSecrets().ifPresent(notes::add);
+            return notes;
         }
 
         /** Returns the slowest of the rollout policies that name a changed key. */

@@ -5,6 +5,7 @@ import dev.attune.api.warnings.WarningCode;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.ReleaseKind;
+import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -14,6 +15,7 @@ import dev.attune.services.rules.RuleChecker;
 import dev.attune.services.secrets.Secrets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
 
 /** The checks of a write that only warn, in their order. Each adds what it finds to the {@link RequestWarnings}. Thread-safe; blocks. */
@@ -22,14 +24,8 @@ public final class WriteChecks {
 
     private final Transactions transactions;
     private final WriteEffects effects;
-    private final List<Check<Plan>> beforeCommit;
-    private final List<Check<PreparedWrite>> afterCommit;
+    private final List<BiConsumer<StoreView, Plan>> beforeCommit;
     private volatile IntSupplier refusingHosts = () -> 0;
-
-    @FunctionalInterface
-    private interface Check<T> {
-        void run(StoreView view, T write);
-    }
 
     WriteChecks(KeyspaceClient store, RuleChecker rules, WriteEffects effects, Secrets secrets) {
         this.transactions = new Transactions(store);
@@ -40,12 +36,6 @@ public final class WriteChecks {
                 new SecretWarnings(secrets)::check,
                 (view, plan) -> ListNotes.check(plan),
                 (view, plan) -> checkRestore());
-        // Keep mayWarnAfterCommit in line with this list.
-        this.afterCommit = List.of(
-                (view, write) -> RolloutWarnings.check(write.plan().unwrap()),
-                (view, write) -> UndoneEmergencies.check(write.plan().unwrap()),
-                (view, write) -> note(effects.list(view, write, MESSAGES_MAX)),
-                (view, write) -> checkRollback(write.plan()));
     }
 
     /** Sets the source of the number of hosts whose applications refuse this cluster because it was restored from a backup. */
@@ -63,12 +53,17 @@ public final class WriteChecks {
     /** Checks a plan, which may also be that of a draft or a dry run. Nobody reads the warnings of tuning. */
     void runBeforeCommit(StoreView view, Plan plan) {
         if (plan.batch().metadata().kind() == ReleaseKind.TUNING) return;
-        for (Check<Plan> each : beforeCommit) each.run(view, plan);
+        for (var each : beforeCommit) each.accept(view, plan);
     }
 
     /** Checks a write that is stored at this revision. These checks cannot delay or prevent an emergency release. */
     public void runAfterCommit(PreparedWrite write, long revision) {
-        for (Check<PreparedWrite> each : afterCommit) run(each, write, ReadLevel.atLeast(revision));
+        // Keep mayWarnAfterCommit in line with these.
+        run(() -> RolloutWarnings.check(write.plan().unwrap()));
+        run(() -> UndoneEmergencies.check(write.plan().unwrap()));
+        run(() ->
+                note(transactions.read(ReadLevel.atLeast(revision), view -> effects.list(view, write, MESSAGES_MAX))));
+        run(() -> checkRollback(write.plan()));
     }
 
     /** Returns false if {@link #runAfterCommit} would find nothing, as for most whole contents. */
@@ -87,10 +82,9 @@ public final class WriteChecks {
 
     /** Checks a rollout that the caller has just started. */
     public void runAfterStart(RolloutRecord rollout) {
-        run(
-                (view, moves) -> note(effects.list(view, moves, List.of(), MESSAGES_MAX)),
-                rollout.plan().files(),
-                ReadLevel.LINEARIZABLE);
+        List<FileMove> moves = rollout.plan().files();
+        run(() -> note(
+                transactions.read(ReadLevel.LINEARIZABLE, view -> effects.list(view, moves, List.of(), MESSAGES_MAX))));
     }
 
     /** Notes what the author of a rollback must know. Clients get that with the delivery of an undo, and otherwise apart from it. */
@@ -101,12 +95,9 @@ public final class WriteChecks {
     }
 
     /** The write has succeeded, so a check must not fail its request. */
-    private <T> void run(Check<T> check, T write, ReadLevel level) {
+    private static void run(Runnable check) {
         try {
-            transactions.read(level, view -> {
-                check.run(view, write);
-                return write;
-            });
+            check.run();
         } catch (AttuneException e) {
             note(List.of(WriteEffects.UNCHECKED));
         }
@@ -114,7 +105,9 @@ public final class WriteChecks {
 
     /** After a real write, these messages are notes. Clients would show them twice if they came with their codes too. */
     private static void note(List<CodedWarning> warnings) {
-        summarize(warnings.stream().map(CodedWarning::message).toList()).ifPresent(RequestWarnings::addDeliveryNote);
+        if (!warnings.isEmpty())
+            summarize(warnings.stream().map(CodedWarning::message).toList())
+                    .ifPresent(RequestWarnings::addDeliveryNote);
     }
 
     /** Returns the first messages as one text. */

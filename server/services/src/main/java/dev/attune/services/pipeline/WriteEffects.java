@@ -18,10 +18,10 @@ import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyFiles;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Finds the instances that a write misses, and the tuning that it ends. Thread-safe; blocks. */
 final class WriteEffects {
@@ -54,16 +54,17 @@ final class WriteEffects {
         List<KeyEdit> named = write.plan().unwrap().batch().edits().get(0) instanceof FileEdit.EditKeys edit
                 ? edit.keys()
                 : List.of();
-        List<FileMove> moves = write.writes().moves().stream()
-                .map(each -> new FileMove(each.file(), each.before(), each.after()))
-                .filter(each -> each.before() != each.after() || !named.isEmpty())
-                .toList();
+        List<FileMove> moves = new ArrayList<>(1);
+        for (PlannedWrites.Move each : write.writes().moves())
+            if (each.before() != each.after() || !named.isEmpty())
+                moves.add(new FileMove(each.file(), each.before(), each.after()));
         return list(view, moves, named, enough);
     }
 
     /** @param enough no further file is checked once there are more warnings than this */
     List<CodedWarning> list(StoreView view, List<FileMove> moves, List<KeyEdit> named, int enough) {
-        Map<Coordinate, FileMove> byFile = moves.stream().collect(Collectors.toMap(FileMove::file, each -> each));
+        Map<Coordinate, FileMove> byFile = new HashMap<>(2);
+        for (FileMove each : moves) byFile.put(each.file(), each);
         RefusedReaders.warn(view, instances, byFile.keySet());
         MissedVersionFinder finder = createFinder();
         List<CodedWarning> warnings = new ArrayList<>();

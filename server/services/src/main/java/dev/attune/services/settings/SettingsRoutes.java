@@ -42,7 +42,7 @@ public final class SettingsRoutes implements Routes {
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .accepts(FileSettingsRequest.class)
                 .returns(200, FileSettingsResponse.class)
-                .query("force", "true to make it private in a strict environment although other applications import it")
+                .query("force", "true to make it private although other applications import it")
                 .headers(ApiHeader.REVISION, ApiHeader.WARNING)
                 .headers(ApiHeader.ETAG)
                 .summary("Replaces the settings of a file."));

@@ -442,6 +442,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         receiver.start();
         try {
             String origin = "http://127.0.0.1:" + receiver.getAddress().getPort();
+            api("PUT", "envs/notified", "{}");
             browser.open("envs/notified/notifications");
             browser.click("Permit destination");
             browser.fill("Destination", origin);

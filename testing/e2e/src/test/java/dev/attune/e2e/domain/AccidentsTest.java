@@ -119,6 +119,7 @@ final class AccidentsTest extends SharedNodeFixture {
             strings = {
                 "environment protect %s",
                 "environment settings %s --approvals 0",
+                "environment settings %s -o json",
                 "environment rules %s",
                 "environment export %s export.zip",
                 "file settings %s/shop/app.yaml --owner team",

@@ -76,9 +76,9 @@ final class MisspelledNamesTest extends SharedNodeFixture {
     }
 
     @Test
-    void freezeInThePast_isReportedOnce() {
-        assertThat(ok("environment settings winter --freeze 2020-12-24..2020-12-27"))
-                .contains("matches nothing: it ended");
+    void freezeInThePast_isRefused() {
+        assertThat(exits(2, "environment settings winter --freeze 2020-12-24..2020-12-27"))
+                .contains("is in the past");
         assertThat(ok("environment settings winter --freeze 2100-12-24..2100-12-27"))
                 .doesNotContain("matches nothing");
     }
@@ -105,7 +105,7 @@ final class MisspelledNamesTest extends SharedNodeFixture {
     private ProcessResult run(String line) throws IOException {
         Files.deleteIfExists(directory.resolve("export.zip"));
         return node.cli()
-                .run(
+                .runAsTyped(
                         "",
                         Stream.of(line.split(" ", -1))
                                 .map(word -> word.replace("TEMPORARY", directory.toString()))

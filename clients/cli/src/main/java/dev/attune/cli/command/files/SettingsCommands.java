@@ -16,7 +16,6 @@ import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.Durations;
 import dev.attune.cli.command.support.FileArgument;
-import dev.attune.cli.command.support.NameSuggester;
 import dev.attune.cli.command.support.RuleReport;
 import dev.attune.cli.command.support.TimeArguments;
 import dev.attune.cli.output.CliJson;
@@ -94,9 +93,7 @@ public final class SettingsCommands {
                         + " all keys, or '' to clear the list. Replaces the earlier patterns. Repeatable.")
         List<String> environmentKeys = new ArrayList<>();
 
-        @Option(
-                names = "--force",
-                description = "Make the file private in a strict environment even if other applications import it.")
+        @Option(names = "--force", description = "Make the file private even if other applications import it.")
         boolean force;
 
         @Override
@@ -284,10 +281,7 @@ public final class SettingsCommands {
                     context,
                     shown,
                     () -> SettingsTables.ofEnvironment(CliJson.read(shown, EnvironmentSettingsResponse.class)));
-            // An environment can have settings before it has files.
-            if (!context.json())
-                new NameSuggester(context).suggest(List.of(environment)).ifPresent(meant -> context.terminal()
-                        .say("warning: there is no environment " + environment + ". Did you mean " + meant + "?"));
+            if (!change) context.markNothingFound();
             return 0;
         }
 
@@ -303,7 +297,7 @@ public final class SettingsCommands {
                     throw new IllegalArgumentException("--freeze: " + freeze + " (expected: FROM..TO)");
                 TimeArguments times = TimeArguments.of(context);
                 freezes.add(new Freeze(
-                        times.readBoundary("--freeze", ends[0]), times.readBoundary("--freeze", ends[1]), reason));
+                        times.readBoundary("--freeze", ends[0]), times.readEnd("--freeze", ends[1]), reason));
             }
             return new EnvironmentSettingsRequest(
                     approvals == null ? old.approvals() : approvals,

@@ -53,16 +53,24 @@ public final class TimeArguments {
     /** Reads the time of a release, and returns it for the API; null for null. A past time releases at once, so only ISO 8601 may name one. */
     public @Nullable String readSchedule(String option, @Nullable String text) {
         if (text == null || isForApi(text)) return text;
-        Instant time = read(option, text, Direction.FUTURE);
+        return announce(option, requireAhead(option, read(option, text, Direction.FUTURE)));
+    }
+
+    /** Reads the start of a period that may have begun already, and returns it for the API. */
+    public String readBoundary(String option, String text) {
+        return read(option, text, Direction.EITHER).toString();
+    }
+
+    /** Reads the end of a period that must not be over, and returns it for the API. */
+    public String readEnd(String option, String text) {
+        return requireAhead(option, read(option, text, Direction.EITHER)).toString();
+    }
+
+    private Instant requireAhead(String option, Instant time) {
         if (time.isBefore(now.toInstant()))
             throw new IllegalArgumentException(
                     option + ": " + format(time) + " is in the past (expected: after " + format(now.toInstant()) + ")");
-        return announce(option, time);
-    }
-
-    /** Reads the start or end of a period that may have begun already, and returns it for the API. */
-    public String readBoundary(String option, String text) {
-        return read(option, text, Direction.EITHER).toString();
+        return time;
     }
 
     /** Returns a past time with its zone and age. */

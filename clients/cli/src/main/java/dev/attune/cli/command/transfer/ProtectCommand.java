@@ -8,7 +8,6 @@ import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.api.ConditionalUpdate;
 import dev.attune.cli.command.support.BaseCommand;
-import dev.attune.cli.command.support.NameSuggester;
 import dev.attune.cli.command.support.RuleReport;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
@@ -49,8 +48,6 @@ final class ProtectCommand extends BaseCommand {
         result.set("applications", CliJson.tree(applications));
         context.answer(result, () -> off ? environment + " is not protected" : describe(applications));
         if (context.json()) return 0;
-        new NameSuggester(context).suggest(List.of(environment)).ifPresent(meant -> context.terminal()
-                .say("warning: there is no environment " + environment + ". Did you mean " + meant + "?"));
         if (!off && rules.stream().noneMatch(each -> each.kind().equals("channel")))
             context.terminal()
                     .say("Nobody hears of an automatic undo yet. To add a channel, see: attune notify set --help");

@@ -18,6 +18,7 @@ import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeState;
 import dev.attune.http.ApiHeader;
+import dev.attune.http.Preconditions;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
@@ -91,7 +92,7 @@ public final class ChangeRoutes implements Routes {
                 .accepts(CommentRequest.class)
                 .returns(201, ChangeComment.class)
                 .summary("Adds a comment; also needs one of edit, approve and release."));
-        table.add(Route.put(CHANGE, Permission.PUBLISH, "editChange", this::edit)
+        table.add(Preconditions.declareOn(Route.put(CHANGE, Permission.PUBLISH, "editChange", this::edit))
                 .body(Route.BODY_BYTES_CAP)
                 .needs(Verb.EDIT)
                 .accepts(ChangeRequest.class)

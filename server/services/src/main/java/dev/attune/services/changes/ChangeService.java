@@ -14,6 +14,7 @@ import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ChangeFlow;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.format.Document;
+import dev.attune.http.Preconditions;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -29,6 +30,7 @@ import dev.attune.services.changes.StoredChanges.StoredChange;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.imports.StaleReferences;
 import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.EditResolver;
@@ -232,12 +234,17 @@ public final class ChangeService {
     /** Replaces the edits and the release plan of a draft. Only its author may. */
     Change edit(Principal caller, String environment, String id, String message, List<Text> given, ReleasePlan plan) {
         List<Text> texts = prepareRequested(caller, environment, given);
-        return replaceDraft(
-                caller,
-                readAuthorized(caller, Verb.EDIT, environment, id),
-                releases.addDeclarations(environment, message, texts),
-                texts,
-                plan);
+        return new Transactions(reads).run(view -> {
+            StoredChange held = readAuthorized(caller, Verb.EDIT, environment, id);
+            Preconditions.require(digest(held));
+            try {
+                return replaceDraft(caller, held, releases.addDeclarations(environment, message, texts), texts, plan);
+            } catch (AttuneException e) {
+                boolean isOvertaken = e.code() == ErrorCode.CONFLICT
+                        && stored.read(environment, id).revision() != held.revision();
+                throw isOvertaken ? view.outdated() : e;
+            }
+        });
     }
 
     /** Creates or replaces a draft. Fails with {@code CONFLICT} if it is no longer as the caller has read it. */

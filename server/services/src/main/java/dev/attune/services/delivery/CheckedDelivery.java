@@ -3,7 +3,6 @@ package dev.attune.services.delivery;
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.release.RolloutLock;
-import dev.attune.config.settings.FileSettings;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.MemoryBudget;
@@ -15,7 +14,6 @@ import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.rollout.rules.FleetRules;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.autopilot.TrafficSurvey;
@@ -25,7 +23,6 @@ import dev.attune.services.instances.ConnectedReaders;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.DryRunVote;
@@ -306,25 +303,11 @@ public final class CheckedDelivery implements InstanceDelivery {
     }
 
     @Override
-    public DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision) {
+    public DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision, Set<String> expected) {
         ProposedWrite proposal = ProposedWrite.of(writes, revision);
         if (proposal.measure() > PROPOSAL_BYTES_MAX) return DryRunVote.unchecked(TOO_LARGE);
         WriteVotes.DryRunResult result = votes.runDry(new InstanceScope(environment, ""), proposal, revision);
-        return new DryRunTally(result.votes(), result.forecasts(), listUnchecked(proposal, result.votes())).toVote();
-    }
-
-    /** Returns the affected applications without a vote. The owner of a public file often has no instances, and needs none. */
-    private Set<String> listUnchecked(ProposedWrite proposal, FleetTally tally) {
-        Set<String> applications = FleetRules.listUnvoted(tally, any -> true);
-        for (Coordinate file : proposal.listFiles()) {
-            if (tally.agreed().containsKey(file.application()) || applications.contains(file.application())) continue;
-            boolean shared = store.one(
-                            FileSettings.key(file.environment(), file.application(), file.file()), ReadLevel.STALE)
-                    .map(stored -> FileSettings.decode(stored.value()).shared())
-                    .orElse(false);
-            if (!shared) applications.add(file.application());
-        }
-        return applications;
+        return new DryRunTally(result.votes(), result.forecasts(), expected).toVote();
     }
 
     /** Hands the writes of failed nodes over to rollouts. The leader calls this every second. */

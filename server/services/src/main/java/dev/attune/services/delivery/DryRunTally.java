@@ -22,8 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Combines the votes and forecasts of all instances in a dry run. */
-record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> uncheckedApplications) {
+/**
+ * Combines the votes and forecasts of all instances in a dry run.
+ *
+ * @param expected the applications that should have an instance
+ */
+record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> expected) {
     private static final CodedWarning SILENCE =
             WarningCode.NOT_CHECKED.with("the forecast omits the instances that did not respond");
 
@@ -32,7 +36,7 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
     DryRunVote toVote() {
         Optional<String> objection = votes.findObjection();
         if (objection.isPresent())
-            return new DryRunVote(DryRunVote.Outcome.REJECTED, objection.get(), List.of(), List.of(), Set.of());
+            return new DryRunVote(DryRunVote.Outcome.REJECTED, objection.get(), List.of(), List.of());
         List<VoteResponse.Key> keys = listKeys();
         Optional<String> unvoted =
                 votes.describeSilence(FleetRules.listUnvoted(votes, Response.State::hasNotResponded)::contains);
@@ -42,11 +46,7 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
                     .orElse(DryRunVote.NO_VOTERS);
             boolean abstained = unvoted.isEmpty() && votes.has(Response.State.ABSTAINED);
             return new DryRunVote(
-                    abstained ? DryRunVote.Outcome.ABSTAINED : none.outcome(),
-                    none.summary(),
-                    keys,
-                    List.of(),
-                    Set.of());
+                    abstained ? DryRunVote.Outcome.ABSTAINED : none.outcome(), none.summary(), keys, List.of());
         }
         List<String> parts = new ArrayList<>();
         parts.add("accepted by " + votes.countAgreed() + " of " + votes.countAll() + " instances");
@@ -54,11 +54,7 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
         Optional<String> silence = votes.describeSilence(any -> true);
         silence.ifPresent(parts::add);
         return new DryRunVote(
-                DryRunVote.Outcome.ACCEPTED,
-                String.join("; ", parts),
-                keys,
-                listWarnings(silence.isPresent()),
-                votes.listApplications(state -> state != Response.State.AGREED));
+                DryRunVote.Outcome.ACCEPTED, String.join("; ", parts), keys, listWarnings(silence.isPresent()));
     }
 
     private List<VoteResponse.Key> listKeys() {
@@ -95,7 +91,11 @@ record DryRunTally(FleetTally votes, List<ForecastGroup> forecasts, Set<String> 
 
     private List<CodedWarning> listWarnings(boolean hasSilence) {
         List<CodedWarning> warnings = new ArrayList<>();
-        for (String application : uncheckedApplications) warnings.add(DryRunVote.describeUnchecked(application));
+        Set<String> unchecked = FleetRules.listUnvoted(votes, any -> true);
+        unchecked.addAll(expected);
+        unchecked.removeAll(votes.agreed().keySet());
+        for (String application : unchecked)
+            warnings.add(WarningCode.NOT_CHECKED.with("no instance of " + application + " has checked the release"));
         Map<String, Integer> omitted = new TreeMap<>();
         forecasts.forEach(
                 each -> omitted.merge(each.application(), each.forecast().omitted(), Math::max));

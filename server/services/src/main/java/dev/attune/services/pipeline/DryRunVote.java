@@ -29,22 +29,15 @@ import java.util.stream.Stream;
  *
  * @param summary one sentence, which names the instance and its reason after a rejection
  * @param warnings what the forecast does not cover, and other warnings
- * @param unvoted the applications of which an instance has abstained or not responded
  */
 public record DryRunVote(
         Outcome outcome,
         String summary,
         List<VoteResponse.Key> forecast,
         List<CodedWarning> warnings,
-        Set<String> unvoted,
         RequiredChecks checks) {
-    public DryRunVote(
-            Outcome outcome,
-            String summary,
-            List<VoteResponse.Key> forecast,
-            List<CodedWarning> warnings,
-            Set<String> unvoted) {
-        this(outcome, summary, forecast, warnings, unvoted, RequiredChecks.UNPROTECTED);
+    public DryRunVote(Outcome outcome, String summary, List<VoteResponse.Key> forecast, List<CodedWarning> warnings) {
+        this(outcome, summary, forecast, warnings, RequiredChecks.UNPROTECTED);
     }
 
     public static final DryRunVote NO_VOTERS = unchecked("no voting instance reads these files");
@@ -60,7 +53,7 @@ public record DryRunVote(
     }
 
     public static DryRunVote unchecked(String cause) {
-        return new DryRunVote(Outcome.UNCHECKED, "not checked: " + cause, List.of(), List.of(), Set.of());
+        return new DryRunVote(Outcome.UNCHECKED, "not checked: " + cause, List.of(), List.of());
     }
 
     /** Returns this vote with a warning for each tuned value that the writes, planned at this revision, would replace. Blocks. */
@@ -80,18 +73,6 @@ public record DryRunVote(
         return warn(replaced);
     }
 
-    /** Returns this vote without the warnings for applications that need no instance. One whose instances have abstained keeps its warning. */
-    public DryRunVote withoutGapsOf(Set<String> applications) {
-        List<CodedWarning> rest = new ArrayList<>(warnings);
-        for (String each : applications) if (!unvoted.contains(each)) rest.remove(describeUnchecked(each));
-        return new DryRunVote(outcome, summary, forecast, rest, unvoted, checks);
-    }
-
-    /** Returns the warning for an affected application that has not voted. */
-    public static CodedWarning describeUnchecked(String application) {
-        return WarningCode.NOT_CHECKED.with("no instance of " + application + " has checked the release");
-    }
-
     /** Returns this vote with further warnings. */
     public DryRunVote warn(List<CodedWarning> further) {
         return new DryRunVote(
@@ -99,13 +80,12 @@ public record DryRunVote(
                 summary,
                 forecast,
                 Stream.concat(warnings.stream(), further.stream()).toList(),
-                unvoted,
                 checks);
     }
 
     /** Returns this vote with the checks that the write would get. */
     public DryRunVote withChecks(RequiredChecks required) {
-        return new DryRunVote(outcome, summary, forecast, warnings, unvoted, required);
+        return new DryRunVote(outcome, summary, forecast, warnings, required);
     }
 
     /** Omits the forecasts of applications that import a changed file, and that the caller may not see. */

@@ -18,6 +18,7 @@ import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.subscribe.ProposedWrite;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,26 +82,24 @@ public final class DryRuns {
     /** Asks the instances about writes that were planned at this revision and will not be committed. */
     public DryRunVote vote(String environment, List<Operation> writes, long revision) {
         return pipeline.delivery
-                .voteOnDryRun(environment, writes, revision)
-                .withoutGapsOf(listPublicOwners(writes, revision))
+                .voteOnDryRun(environment, writes, revision, listPrivateOwners(writes, revision))
                 .warnOfTunedValues(admitter.declared, writes, revision);
     }
 
-    /** Returns the applications whose written files are all public after these writes. The vote knows only the stored settings. */
-    private Set<String> listPublicOwners(List<Operation> writes, long revision) {
+    /** Returns the applications with a written file that is private after these writes. The owner of a public file needs no instance. */
+    private Set<String> listPrivateOwners(List<Operation> writes, long revision) {
         Map<Bytes, Bytes> written = new HashMap<>();
         for (Operation each : writes) if (each instanceof Operation.Put put) written.put(put.key(), put.value());
-        Map<String, Boolean> allPublic = new HashMap<>();
+        Set<String> owners = new HashSet<>();
         for (Coordinate file : ProposedWrite.of(writes, revision).listFiles()) {
             Bytes key = FileSettings.key(file.environment(), file.application(), file.file());
             boolean shared = Optional.ofNullable(written.get(key))
                     .or(() -> admitter.store.one(key, ReadLevel.STALE).map(KeyValue::value))
                     .filter(stored -> FileSettings.decode(stored).shared())
                     .isPresent();
-            allPublic.merge(file.application(), shared, Boolean::logicalAnd);
+            if (!shared) owners.add(file.application());
         }
-        allPublic.values().removeIf(shared -> !shared);
-        return allPublic.keySet();
+        return owners;
     }
 
     /**

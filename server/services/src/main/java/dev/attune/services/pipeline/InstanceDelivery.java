@@ -79,8 +79,8 @@ public interface InstanceDelivery {
         return start.apply(Optional.empty());
     }
 
-    /** Asks the instances about writes that were planned at this revision and will not be committed. */
-    default DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision) {
+    /** Asks the instances about writes that were planned at this revision and will not be committed. Warns if an expected application has no vote. */
+    default DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision, Set<String> expected) {
         return DryRunVote.NO_VOTERS;
     }
 }

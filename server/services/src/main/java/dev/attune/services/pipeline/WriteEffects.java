@@ -4,6 +4,7 @@ import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.layers.KeySet;
+import dev.attune.config.release.GrayRule;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -72,8 +73,9 @@ final class WriteEffects {
             if (move.before() == 0 || move.after() == 0 || warnings.size() > enough) continue;
             FileSnapshot snapshot = FileSnapshot.read(view, cache, move.file());
             // The new release of a canary rule is not meant for the other instances.
-            if (snapshot.current() == 0
-                    || snapshot.present().gray().stream().anyMatch(rule -> rule.release() == move.after())) continue;
+            if (snapshot.current() == 0) continue;
+            List<GrayRule> rules = snapshot.present().gray();
+            if (!rules.isEmpty() && rules.stream().anyMatch(rule -> rule.release() == move.after())) continue;
             // Only a write of single keys has that option.
             boolean suggest = !named.isEmpty() && moves.size() == 1;
             for (MissedVersion each : finder.find(snapshot, move, byFile, named)) {

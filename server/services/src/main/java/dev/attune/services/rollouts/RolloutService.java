@@ -38,11 +38,7 @@ public final class RolloutService {
      * Writes releases and starts their rollout, without waiting for it. Fails with {@code FAILED_PRECONDITION} if
      * nothing would change, or if another rollout has locked a file and {@code how} neither queues nor overrides.
      */
-    public RolloutRecord start(Principal caller, String environment, RolloutRequest how, List<FileEdit> files) {
-        return start(caller, environment, how, files, false);
-    }
-
-    RolloutRecord start(
+    public RolloutRecord start(
             Principal caller, String environment, RolloutRequest how, List<FileEdit> files, boolean intended) {
         caller.require(List.of(Verb.EDIT, Verb.RELEASE), environment, "", "");
         if (files.isEmpty() || files.size() > RolloutPlan.FILES_MAX)

@@ -481,9 +481,9 @@ final class ServicesTest {
                 0);
         Set<Verb> read = Set.of(Verb.READ);
         matrix.row(
-                "RolloutService.start/4",
+                "RolloutService.start/5",
                 Set.of(Verb.EDIT, Verb.RELEASE),
-                by -> rollouts.start(by, "prod", HOW, List.of(new FileEdit.Put(FILE, 0, TEXT))));
+                by -> rollouts.start(by, "prod", HOW, List.of(new FileEdit.Put(FILE, 0, TEXT)), false));
         matrix.row("RolloutService.list/2", read, by -> rollouts.list(by, "prod"));
         matrix.row("RolloutService.get/3", read, by -> rollouts.get(by, "prod", 1));
         matrix.row("RolloutService.awaitStep/5", read, by -> rollouts.awaitStep(by, "prod", 1, 0, 1));

@@ -28,19 +28,21 @@ class DryRunTallyTest {
     }
 
     @Test
-    void applicationThatAbstains_keepsItsWarning_evenIfTheSummaryNamesAnother() {
+    void applicationWithoutAVote_isAWarning_ifItAbstainsOrIsExpected() {
         FleetTally votes = FleetTally.of(List.of(
                 new Response("shop", "shop/1", Response.State.AGREED, ""),
                 new Response("billing", "billing/1", Response.State.ABSTAINED, "it is starting"),
                 new Response("mail", "mail/1", Response.State.ABSTAINED, "it is starting")));
-        Set<String> unchecked = Set.of("billing", "mail", "platform");
 
-        assertThat(new DryRunTally(votes, List.of(), unchecked)
+        assertThat(new DryRunTally(votes, List.of(), Set.of("shop", "search"))
                         .toVote()
-                        .withoutGapsOf(unchecked)
                         .warnings())
-                .contains(DryRunVote.describeUnchecked("billing"), DryRunVote.describeUnchecked("mail"))
-                .doesNotContain(DryRunVote.describeUnchecked("platform"));
+                .extracting(CodedWarning::message)
+                .filteredOn(each -> each.startsWith("no instance of"))
+                .containsExactly(
+                        "no instance of billing has checked the release",
+                        "no instance of mail has checked the release",
+                        "no instance of search has checked the release");
     }
 
     private static String summarize(Response.State second) {

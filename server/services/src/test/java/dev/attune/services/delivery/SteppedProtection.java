@@ -18,7 +18,6 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.DeliveryStatus;
-import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.IncidentRepair;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
@@ -111,11 +110,6 @@ public final class SteppedProtection implements InstanceDelivery {
             if (e.code() != ErrorCode.OVERLOADED || RequestIdentity.find().isEmpty()) throw e;
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, String.valueOf(e.getMessage()), e);
         }
-    }
-
-    @Override
-    public DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision) {
-        return DryRunVote.NO_VOTERS;
     }
 
     private CompletableFuture<Long> keepAlive(long lease) {

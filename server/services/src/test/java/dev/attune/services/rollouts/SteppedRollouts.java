@@ -27,11 +27,9 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.DeliveryStatus;
-import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.PreparedWrite;
-import dev.attune.services.pipeline.ReleaseGate;
 import dev.attune.services.pipeline.WritePipeline;
 import java.time.Clock;
 import java.util.List;
@@ -116,27 +114,12 @@ public final class SteppedRollouts {
     public static InstanceDelivery createDelivery(Keyspace keyspace, Clock clock) {
         WriteEnding endings = new WriteEnding(new KeyspaceClient(keyspace), new Audit(clock));
         return new InstanceDelivery() {
-            @Override
-            public Set<Long> findWritesInFlight(StoreView view, ReleaseGate.AdmittedPlan plan) {
-                return Set.of();
-            }
-
-            @Override
-            public void awaitTurn(StoreView view, ReleaseGate.AdmittedPlan plan) {}
-
-            @Override
-            public void handOverOpenWrite(StoreView view, ReleaseGate.AdmittedPlan plan) {}
 
             @Override
             public PreparedWrite prepare(StoreView view, InstanceDelivery.Order order) {
                 PlannedWrites writes = order.plan().toWrites();
                 Transition.Part end = endings.planReplacement(view, order.plan(), writes, order.replaced());
                 return new PreparedWrite(order.plan(), writes.with(end.compares(), end.writes()), DeliveryStatus.NONE);
-            }
-
-            @Override
-            public DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision) {
-                return DryRunVote.NO_VOTERS;
             }
         };
     }

@@ -234,7 +234,7 @@ public final class ApiClient {
         RolloutInfo info = rollout.info();
         String watch = "The write goes on. To follow it, run: attune rollout watch "
                 + nameRollout(info.environment(), info.number());
-        if (!info.progress().ended() && info.plan().stages() != null && !CanaryProgress.isProtected(rollout))
+        if (!info.progress().ended() && info.plan().stages() != null && !ProtectedWrites.isProtected(rollout))
             throw new CancellationException(watch);
         ApiPath path = ApiPath.environment(info.environment()).resolve("rollouts", info.number());
         try {

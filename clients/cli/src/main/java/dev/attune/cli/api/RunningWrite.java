@@ -1,20 +1,37 @@
 package dev.attune.cli.api;
 
+import dev.attune.api.ApiValues;
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.rollouts.RolloutInfo;
 import dev.attune.api.rollouts.RolloutInstanceList;
 import dev.attune.api.rollouts.RolloutResponse;
+import dev.attune.cli.output.SafeText;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/** Follows the rollout of a write that outlasts its request, for example because it has a canary or instances restart. */
+/** Follows the rollout of a write that outlasts its request, for example because it has a canary or instances restart, and shows its steps. Not thread-safe. */
 final class RunningWrite {
     private static final int NAMED_INSTANCES_MAX = 5;
+    private static final int REMINDER_SECONDS = 30;
 
-    private RunningWrite() {}
+    private final ApiClient client;
+    private final ApiPath path;
+    private final Consumer<String> messages;
+    private long stageNanos;
+    private long reminders;
+    private long shownStep;
+    private long withdrawnStep;
+
+    private RunningWrite(ApiClient client, ApiPath path, Consumer<String> messages) {
+        this.client = client;
+        this.path = path;
+        this.messages = messages;
+    }
 
     /**
      * Waits for the end of the rollout, and returns how many of the remaining instances applied it. Fails if it was aborted or rolled back.
@@ -30,7 +47,7 @@ final class RunningWrite {
         Runtime.getRuntime().addShutdownHook(onInterrupt);
         RolloutResponse rollout;
         try {
-            rollout = follow(client, path, messages);
+            rollout = new RunningWrite(client, path, messages).follow();
         } catch (AttuneException e) {
             throw new AttuneException(
                     ErrorCode.OUTCOME_UNKNOWN,
@@ -45,7 +62,7 @@ final class RunningWrite {
                     progress.phase().equals("ABORTED") ? "Nothing was published: " : "The release was rolled back: ";
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, outcome + progress.reason());
         }
-        String gaps = rollout.restarts() != null || CanaryProgress.isProtected(rollout) ? progress.reason() : "";
+        String gaps = rollout.restarts() != null || ProtectedWrites.isProtected(rollout) ? progress.reason() : "";
         if (!gaps.isEmpty()) messages.accept("warning: " + gaps);
         Map<String, Integer> states = Objects.requireNonNullElse(rollout.states(), Map.of());
         if (states.containsKey("LOST"))
@@ -70,8 +87,7 @@ final class RunningWrite {
     }
 
     /** Returns the ended rollout. A frozen node uses up the timeout of a request, so the next request goes to another endpoint. */
-    private static RolloutResponse follow(ApiClient client, ApiPath path, Consumer<String> messages) {
-        CanaryProgress canary = new CanaryProgress(client, path, messages);
+    private RolloutResponse follow() {
         ApiPath next = path;
         String shown = "";
         int failures = 0;
@@ -85,7 +101,7 @@ final class RunningWrite {
                 String now = describeRestarts(rollout);
                 if (!now.isEmpty() && !now.equals(shown)) messages.accept(now);
                 shown = now;
-                if (CanaryProgress.isProtected(rollout)) canary.show(rollout);
+                if (ProtectedWrites.isProtected(rollout)) showTest(rollout);
                 next = path.query("wait", 1).query("after", progress.step());
                 failures = 0;
             } catch (AttuneException e) {
@@ -113,5 +129,56 @@ final class RunningWrite {
                 + (info.progress().phase().equals("ROLLING_BACK")
                         ? " to roll it back"
                         : " (" + restarts.started() + " of " + info.targets() + ")");
+    }
+
+    /** Prints a line for a new step, and one every half minute. */
+    private void showTest(RolloutResponse rollout) {
+        RolloutInfo.Progress progress = rollout.info().progress();
+        if (progress.phase().equals("STAGE")) showStage(rollout);
+        else if (progress.phase().equals("DO_COMMIT") && progress.step() != shownStep) {
+            shownStep = progress.step();
+            messages.accept("releasing to all instances");
+        }
+    }
+
+    private void showStage(RolloutResponse rollout) {
+        RolloutInfo info = rollout.info();
+        long planned = Math.round(ApiValues.orEmpty(info.plan().stages()).get(0).seconds());
+        if (info.progress().step() != shownStep) {
+            if (Boolean.TRUE.equals(info.progress().withdrawn())) {
+                showWithdrawal(info.progress());
+                return;
+            }
+            if (!Objects.requireNonNullElse(rollout.states(), Map.of()).containsKey("APPLIED")) return;
+            boolean isFirst = stageNanos == 0;
+            shownStep = info.progress().step();
+            stageNanos = System.nanoTime();
+            reminders = 0;
+            messages.accept((info.progress().stage() > 1 ? "second test: " : "") + "testing on the canary "
+                    + listCanaries() + " for about " + planned + " s");
+            if (isFirst) messages.accept(ProtectedWrites.UNTESTED_KEYS);
+        }
+        long due = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - stageNanos) / REMINDER_SECONDS;
+        if (due == reminders) return;
+        reminders = due;
+        long left = planned - due * REMINDER_SECONDS;
+        if (left > 0) messages.accept("about " + left + " s left");
+        else if (left < 0 && planned + left > 0)
+            messages.accept("no verdict yet; at most " + (planned + left) + " s left");
+    }
+
+    private void showWithdrawal(RolloutInfo.Progress progress) {
+        if (withdrawnStep == progress.step()) return;
+        withdrawnStep = progress.step();
+        messages.accept(SafeText.line(progress.reason()));
+        messages.accept(
+                "no instance has the value now; waiting up to 5 minutes until all are well; a second test may follow");
+    }
+
+    private String listCanaries() {
+        ApiPath applied = path.resolve("instances").query("state", "APPLIED").query("limit", NAMED_INSTANCES_MAX);
+        return client.get(applied, RolloutInstanceList.class).body().instances().stream()
+                .map(each -> SafeText.line(each.application() + "/" + each.id()))
+                .collect(Collectors.joining(", "));
     }
 }

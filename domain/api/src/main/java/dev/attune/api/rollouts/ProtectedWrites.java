@@ -28,4 +28,9 @@ public final class ProtectedWrites {
     public static final String RULE = "protection";
 
     private ProtectedWrites() {}
+
+    /** Returns whether a rollout delivers such a write. */
+    public static boolean isProtected(RolloutResponse rollout) {
+        return UNDECIDED.equals(rollout.info().plan().onInconclusive());
+    }
 }

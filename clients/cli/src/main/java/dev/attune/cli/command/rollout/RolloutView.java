@@ -136,9 +136,8 @@ final class RolloutView {
         boolean completing =
                 progress.phase().equals("DO_COMMIT") || progress.phase().equals("COMMITTED");
         // A protected write has tests, and no stages.
-        boolean isTested =
-                ProtectedWrites.UNDECIDED.equals(rollout.info().plan().onInconclusive());
-        if (progress.stage() > 0 && !completing && !isTested)
+
+        if (progress.stage() > 0 && !completing && !ProtectedWrites.isProtected(rollout))
             text.append(" at stage ").append(progress.stage());
         if (progress.paused()) text.append(", paused");
         var counts = new StringJoiner(", ", " (", ")").setEmptyValue("");

@@ -1,6 +1,7 @@
 import "./archive";
 import "./bake";
 import "./components";
+import "./conflicts";
 import "./content";
 import "./findings";
 import "./flags";

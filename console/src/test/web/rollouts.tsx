@@ -3,6 +3,8 @@ import { test } from "node:test";
 import { render } from "preact-render-to-string";
 import type { Judged, Rollout } from "../../main/web/api/types";
 import { Events } from "../../main/web/pages/rollout/events";
+import { Fleet } from "../../main/web/pages/rollout/fleet";
+import { Guards } from "../../main/web/pages/rollout/guards";
 import { listSteps } from "../../main/web/ui/stages";
 
 const at = (seconds: number) => new Date(seconds * 1000).toISOString();
@@ -19,7 +21,8 @@ function showEvents(details: Partial<Rollout>): string {
 
 test("the events of a protected write tell a withdrawn value from a second test", () => {
   const judged = [judge(1, 1, "FAILED", compared), judge(2, 2, "UNDECIDED", [])];
-  const withdrawn = showEvents({ onInconclusive: "proceed", withdrawn: true, judged });
+  const tests = [{ number: 1, outcome: "failed", canaries: [], started: at(5), ended: at(10) }];
+  const withdrawn = showEvents({ onInconclusive: "proceed", withdrawn: true, judged, tests });
   match(withdrawn, /Value withdrawn.*Without the value.*Test on a canary: Fail/s);
   doesNotMatch(withdrawn, /Stage|Second test/);
 
@@ -27,8 +30,34 @@ test("the events of a protected write tell a withdrawn value from a second test"
     onInconclusive: "proceed",
     step: 3,
     judged: [...judged, judge(3, 2, "UNDECIDED", compared)],
+    tests: [...tests, { number: 2, outcome: "running", canaries: [], started: at(25) }],
   });
   match(again, /Second test started.*Second test: Observing.*Without the value/s);
+});
+
+test("a test that could not judge is not listed as passed", () => {
+  const tests = [{ number: 1, outcome: "not-judged", canaries: [], started: at(5), ended: at(10) }];
+  const events = showEvents({ onInconclusive: "proceed", judged: [judge(1, 1, "PASSED", compared)], tests });
+  match(events, /Test on a canary: Not judged/);
+  doesNotMatch(events, /Pass/);
+});
+
+function showGuards(judgement: string, verdict: string): string {
+  const guards = [{ guard: "latency", verdict, points: 1, reason: "" }];
+  const judged = [{ ...judge(1, 1, judgement, [{ ...compared[0]!, guards }]), reason: "all its requests fail" }];
+  return render(<Guards rollout={{ judged } as Rollout} />);
+}
+
+test("a stage that failed before its guards had a verdict says why, and is not inconclusive", () => {
+  match(showGuards("FAILED", "INCONCLUSIVE"), /Stage 1.*Fail.*all its requests fail.*Stopped before a verdict/s);
+  doesNotMatch(showGuards("FAILED", "INCONCLUSIVE"), /Inconclusive/);
+  doesNotMatch(showGuards("FAILED", "REGRESSION"), /all its requests fail/);
+  match(showGuards("UNDECIDED", "INCONCLUSIVE"), /Inconclusive/);
+});
+
+test("a queued rollout does not say that no instance is connected", () => {
+  doesNotMatch(render(<Fleet instances={[]} notAsked={0} phase="QUEUED" />), /No connected instance/);
+  match(render(<Fleet instances={[]} notAsked={0} phase="COMMITTED" />), /No connected instance/);
 });
 
 test("the events of other rollouts number their stages", () => {

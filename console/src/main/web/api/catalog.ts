@@ -2,6 +2,7 @@ import type { CatalogInfo, CatalogRequest, CatalogSettings } from "./generated";
 import { api, call, read, readIfExists } from "./http";
 import { readAgain } from "./live";
 import { checkPermission } from "./rights";
+import { isStale } from "./updates";
 
 /** Returns whether the catalog is strict, and lacks the environment or one of these applications. */
 export async function needsCreation(environment: string, applications: string[]): Promise<boolean> {
@@ -27,8 +28,12 @@ export async function ensureApplications(
   if (permitted.length === 0) return;
   const createIfMissing = async (path: string, body: CatalogRequest) => {
     if (await readIfExists(path)) return;
-    await call("PUT", path, { body });
-    onCreated?.(path);
+    try {
+      await call("PUT", path, { body, createOnly: true });
+      onCreated?.(path);
+    } catch (failure) {
+      if (!isStale(failure)) throw failure;
+    }
   };
   await createIfMissing(api`envs/${environment}`, {});
   const creations = permitted.map(async (name) =>

@@ -490,6 +490,8 @@ export interface components {
             lines: string[];
             /** @description The name in the source, if it is another one. */
             sourceFile?: string;
+            /** @description For a file without keys, the same as kept of a key. */
+            kept?: string;
         };
         ComparedKey: {
             key: string;

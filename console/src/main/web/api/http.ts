@@ -1,4 +1,5 @@
 import { Store } from "../state/store";
+import { ACCIDENTS, askIfIntended, findAccident } from "./accidents";
 import { BASE } from "./base";
 import type { CodedWarning } from "./generated";
 import { Submission } from "./submissions";
@@ -35,9 +36,9 @@ export interface RequestOptions {
   query?: Query;
   /** Text and bytes are sent as they are, everything else as JSON. */
   body?: unknown;
-  /** The release that is edited: a newer one is a conflict. */
-  ifMatch?: number;
-  /** Whether an existing file is a conflict. */
+  /** The release that is edited, or the tag of what was read. Any other state is a conflict. */
+  ifMatch?: number | string;
+  /** Whether it is a conflict if the resource exists. */
   createOnly?: boolean;
   signal?: AbortSignal;
   /** Who asks, where the session does not say it. */
@@ -144,12 +145,28 @@ export async function readIfExists<T>(path: string, options?: RequestOptions): P
   }
 }
 
+/** A state of something, and the tag by which an update names it. A node of the previous release sends no tag. */
+export interface Tagged<T> {
+  value: T;
+  tag: string | undefined;
+}
+
+/** Reads a resource that has its tag in a header. */
+export async function readTagged<T>(path: string, query?: Query): Promise<Tagged<T>> {
+  const { body, headers } = await callOnce<T>("GET", path, { query }, false);
+  // A proxy that compresses the response makes the tag weak.
+  return { value: body, tag: /"(.*)"/.exec(headers.get("ETag") ?? "")?.[1] };
+}
+
 const cancelled = () => new Problem(0, "CANCELLED", "");
 
 /** Calls the API. A write is repeated only while it waits for its turn. After any other failure, the user decides. */
 export async function call<T>(method: string, path: string, options: RequestOptions = {}): Promise<T> {
   const isWrite = method !== "GET" && !WITHOUT_EFFECT.test(path) && !options.onPreview;
-  if (!isWrite) return (await callOnce<T>(method, path, options, false)).body;
+  if (!isWrite) {
+    const isPreview = method !== "GET" || options.onPreview;
+    return (await callOnce<T>(method, path, options, false, isPreview ? ACCIDENTS : [])).body;
+  }
   const submission = Submission.forRequest();
   try {
     const { body, headers } = await callInTurn<T>(method, path, options, submission);
@@ -169,13 +186,17 @@ export async function call<T>(method: string, path: string, options: RequestOpti
 
 /** A cancellation lets the attempt in progress end, because only its response says whether it has stored the write. */
 async function callInTurn<T>(method: string, path: string, options: RequestOptions, submission: Submission) {
+  const accepted = path.endsWith("/vote") ? [...ACCIDENTS] : [];
   for (;;) {
     try {
-      return await callOnce<T>(method, path, options, true);
+      return await callOnce<T>(method, path, options, true, accepted);
     } catch (failure) {
-      if (!(failure instanceof Problem) || !failure.queued) throw failure;
-      if (submission.state.cancelled) throw cancelled();
-      submission.update({ progress: "turn" });
+      if (!(failure instanceof Problem)) throw failure;
+      const accident = findAccident(failure);
+      if (accident ? accepted.includes(accident) : !failure.queued) throw failure;
+      if (submission.state.cancelled || (accident && !(await askIfIntended(failure)))) throw cancelled();
+      if (accident) accepted.push(accident);
+      else submission.update({ progress: "turn" });
     }
   }
 }
@@ -195,10 +216,17 @@ export function followRollout(address: string): void {
   );
 }
 
-async function callOnce<T>(method: string, path: string, options: RequestOptions, isWrite: boolean) {
+async function callOnce<T>(
+  method: string,
+  path: string,
+  options: RequestOptions,
+  isWrite: boolean,
+  accepted: string[] = [],
+) {
   const headers: Record<string, string> = { Accept: options.raw ? "*/*" : "application/json" };
   if (options.ifMatch) headers["If-Match"] = `"${options.ifMatch}"`;
   if (options.createOnly) headers["If-None-Match"] = "*";
+  if (accepted.length > 0) headers["Attune-Accept-Warning"] = accepted.join();
   if (options.token) headers["Authorization"] = `Bearer ${options.token}`;
   const text = typeof options.body === "string" || options.body instanceof Uint8Array;
   if (options.body !== undefined) headers["Content-Type"] = text ? "text/plain; charset=utf-8" : "application/json";

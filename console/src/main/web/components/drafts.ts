@@ -17,6 +17,8 @@ export interface Draft {
   change?: string;
   /** The canary rule whose values this draft edits. */
   rule?: string;
+  /** The values of that rule that the content was made from. */
+  ruleBase?: Version;
 }
 
 const PREFIX = "attune.draft ";

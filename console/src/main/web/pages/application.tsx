@@ -1,8 +1,10 @@
 import { fileLabel, filePath } from "../api/files";
+import type { CatalogInfo } from "../api/generated";
 import { api, read } from "../api/http";
 import { mutate, useLive } from "../api/live";
 import { checkPermission } from "../api/rights";
 import type { ListedFile, Policy, Releases, Rollout, UnusedKeys } from "../api/types";
+import { readElement, update } from "../api/updates";
 import { ConnectGuide } from "../components/connect";
 import { FreezeNotice } from "../components/environment";
 import { FileTable, useFiles } from "../components/files";
@@ -16,6 +18,7 @@ import { RenameDialog } from "../transfer/rename";
 import { RestartButton, RestartNotices } from "../components/restarts";
 import { Button } from "../ui/button";
 import { Card } from "../ui/card";
+import { applyEdit } from "../ui/conflicts";
 import { FormDialog, confirmAction, openDialog } from "../ui/dialog";
 import { Field } from "../ui/fields";
 import { FormValues } from "../ui/form";
@@ -40,7 +43,7 @@ export function ApplicationPage({ env, app, query }: { env: string; app: string;
   const instances = useCounts(env, app);
   const listing = useFiles(env, app);
   const files = listing.value?.files ?? [];
-  const details = useLive<{ owner: string; description: string }>(api`envs/${env}/apps/${app}`, {}, 60).value;
+  const details = useLive<CatalogInfo>(api`envs/${env}/apps/${app}`, {}, 60).value;
   const describe = async () =>
     openDialog(<DetailsDialog env={env} app={app} details={await read(api`envs/${env}/apps/${app}`)} />);
   const remove = () =>
@@ -156,19 +159,17 @@ function Activity({ env, app }: { env: string; app: string }) {
   );
 }
 
-function DetailsDialog({
-  env,
-  app,
-  details,
-}: {
-  env: string;
-  app: string;
-  details: { owner: string; description: string };
-}) {
+function DetailsDialog({ env, app, details }: { env: string; app: string; details: CatalogInfo }) {
+  const path = api`envs/${env}/apps/${app}`;
   const save = async (values: FormValues) => {
-    await mutate("PUT", api`envs/${env}/apps/${app}`, {
-      body: { owner: values.text("owner"), description: values.text("description") },
-    });
+    const edited = { owner: values.text("owner"), description: values.text("description") };
+    await update(
+      readElement(path, (info: CatalogInfo) => info),
+      (current, ifMatch) => {
+        const { owner, description } = applyEdit(current, { shown: details, edited, values });
+        return mutate("PUT", path, { body: { owner, description }, ifMatch });
+      },
+    );
     showToast(t.saved);
   };
   return (

@@ -1,16 +1,19 @@
 import { useState } from "preact/hooks";
 import { countApprovals, useEnvironment } from "../api/estate";
 import { fileLabel, filePath, readVersion } from "../api/files";
-import type { CanaryPreview, GrayRuleRequest } from "../api/generated";
-import { call, invalidInput } from "../api/http";
+import type { CanaryPreview, GrayRuleList, GrayRuleRequest } from "../api/generated";
+import { call, invalidInput, readTagged } from "../api/http";
 import { ONCE, useReading, type Live } from "../api/live";
 import type { CanaryRule, Coordinate } from "../api/types";
+import { update } from "../api/updates";
 import { DraftDiff, ReleaseDiff } from "../components/difference";
 import { discardDraft, findDraft } from "../components/drafts";
 import { at, go } from "../components/here";
 import { t } from "../i18n/words";
 import { toContentBody, type Content } from "../text/content";
+import { formatLabels } from "../text/labels";
 import { Card } from "../ui/card";
+import { applyEdit } from "../ui/conflicts";
 import { FormDialog, watchDialog } from "../ui/dialog";
 import { Checkbox, Field, PairsEditor } from "../ui/fields";
 import { FormValues, splitList } from "../ui/form";
@@ -22,6 +25,16 @@ import { submitChange, toFileEdit, write } from "./submit";
 export const rulePath = (file: Coordinate, name: string) => `${filePath(file)}/gray/${encodeURIComponent(name)}`;
 
 type Audience = Pick<CanaryRule, "percent" | "addresses" | "applications" | "labels">;
+
+function toAudience({ percent, addresses, applications, labels }: Audience): Audience {
+  return { percent, addresses, applications, labels };
+}
+
+export function describeAudience({ percent, addresses, applications, labels }: Audience): string {
+  return [`${percent}%`, ...applications, ...addresses, ...formatLabels(labels)].join(" · ");
+}
+
+const readRules = (file: Coordinate) => readTagged<GrayRuleList>(`${filePath(file)}/gray`, { cluster: file.cluster });
 
 interface Target {
   file: Coordinate;
@@ -95,29 +108,47 @@ export function RuleDialog({ file, stable, rule, rules }: Target & { rule?: Cana
     applications,
     labels: Object.fromEntries(labels.map((label) => [label.name.trim(), label.value.trim()])),
   };
-  const request = { ...audience, salt };
-  const preview = useMatches(file, name, request);
+  const preview = useMatches(file, name, { ...audience, salt });
   const needsApproval =
     countApprovals(useEnvironment(file.environment), [file]) > 0 &&
     !(rule && !draft && onlyLowersShare(rule, audience));
 
+  // The release of the rule that the draft's values replace.
+  const replaced = (draft?.rule === rule?.name ? draft?.ruleBase : undefined)?.release ?? rule?.release;
+  const checkDraft = (now: GrayRuleList) =>
+    draft &&
+    (draft.base.release !== now.stable
+      ? t.mergeFirst
+      : now.rules.some((each) => each.name === rule?.name && each.release !== replaced) && t.reviewRuleAgain);
+
   const submit = async (values: FormValues) => {
-    if (!rule && rules.some((other) => other.name === name)) throw invalidInput(t.alreadyExists(name));
     const message = values.text("note");
     const isOpen = watchDialog();
-    if (needsApproval) {
-      const content = draft?.content ?? (await readVersion(file, rule!.release));
-      await requestApproval({ file, stable }, content, { name, rule: request }, message);
-    } else {
-      const body = { ...(draft && toContentBody(draft.content)), ...request };
-      await write(
-        "PUT",
-        rulePath(file, name),
-        { query: { cluster: file.cluster, message }, body, ifMatch: draft?.base.release },
-        t.saved,
+    const save = async (now: GrayRuleList, ifMatch?: string) => {
+      const stored = now.rules.find((each) => each.name === name);
+      const obstacle = (rule ? !stored && t.removedMeanwhile : stored && t.alreadyExists(name)) || checkDraft(now);
+      if (obstacle) throw invalidInput(obstacle);
+      // A share was chosen for its conditions, so the audience is merged as a whole.
+      const merged = applyEdit(
+        { audience: stored && toAudience(stored) },
+        {
+          shown: { audience: rule && toAudience(rule) },
+          edited: { audience },
+          values,
+          show: { audience: (each) => describeAudience(each!) },
+        },
       );
+      const request = { ...merged.audience, salt };
+      if (needsApproval) {
+        const content = draft?.content ?? (await readVersion(file, stored!.release));
+        return requestApproval({ file, stable: now.stable }, content, { name, rule: request }, message);
+      }
+      const body = { ...(draft && toContentBody(draft.content)), ...request };
+      const query = { cluster: file.cluster, message };
+      await write("PUT", rulePath(file, name), { query, body, ifMatch: ifMatch ?? draft?.base.release }, t.saved);
       if (isOpen()) go(at.file(file, { tab: "gray" }));
-    }
+    };
+    await update(() => readRules(file), save);
     if (draft && findDraft(file) === draft) discardDraft(file);
   };
   return (
@@ -125,7 +156,7 @@ export function RuleDialog({ file, stable, rule, rules }: Target & { rule?: Cana
       large
       title={rule ? t.editNamed(rule.name) : t.newRule}
       action={needsApproval ? t.requestApproval : rule ? t.save : t.startCanary}
-      blocked={draft && draft.base.release !== stable && t.mergeFirst}
+      blocked={checkDraft({ stable, rules })}
       hint={preview.value?.selected === 0 && t.canarySelectsNone}
       onSubmit={submit}
     >
@@ -181,11 +212,21 @@ function RuleDiff({ file, release, content }: { file: Coordinate; release: numbe
 /** Shows what the content of a rule changes for the other instances, and gives it to them. */
 export function ReleaseRuleDialog({ file, stable, rule: { name, release } }: Target & { rule: CanaryRule }) {
   const needsApproval = countApprovals(useEnvironment(file.environment), [file]) > 0;
-  const submit = async (values: FormValues) => {
-    const message = values.text("note");
-    if (needsApproval) await requestApproval({ file, stable }, await readVersion(file, release), { name }, message);
-    else await write("POST", `${rulePath(file, name)}/promote`, { query: { cluster: file.cluster, message } });
-  };
+  const submit = (values: FormValues) =>
+    update(
+      () => readRules(file),
+      async ({ rules }, ifMatch) => {
+        const message = values.text("note");
+        const stored = rules.find((each) => each.name === name);
+        if (stored?.release !== release) throw invalidInput(stored ? t.reviewRuleAgain : t.removedMeanwhile);
+        if (needsApproval) await requestApproval({ file, stable }, await readVersion(file, release), { name }, message);
+        else
+          await write("POST", `${rulePath(file, name)}/promote`, {
+            query: { cluster: file.cluster, message },
+            ifMatch,
+          });
+      },
+    );
   return (
     <FormDialog
       large

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { FILE_BYTES_MAX, filePath, type Version } from "../api/files";
 import { call, invalidInput } from "../api/http";
 import { ONCE, useReading, type Live } from "../api/live";
@@ -14,6 +14,8 @@ export interface Editing {
   current: Version;
   changed: boolean;
   setText: (text: string) => void;
+  /** Keeps the shown release as the base of the next edit, until the returned function is called. */
+  hold: () => () => void;
   /** Applies an edit after those that are still in progress. */
   apply: (edit: (content: Content) => Promise<Content>) => Promise<void>;
   /** Waits for the edits in progress, and returns whether the last one succeeded. */
@@ -23,7 +25,10 @@ export interface Editing {
 export function useEditing(file: Coordinate, current: Version): Editing {
   useDrafts();
   const saved = findDraft(file);
-  const unchanged = useMemo<Draft>(() => ({ file, content: current, base: current }), [current]);
+  const [holders, setHolders] = useState(0);
+  const shown = useRef(current);
+  if (holders === 0) shown.current = current;
+  const unchanged = useMemo<Draft>(() => ({ file, content: shown.current, base: shown.current }), [shown.current]);
   const draft = saved ?? unchanged;
   const queue = useRef<Promise<boolean>>();
 
@@ -51,6 +56,10 @@ export function useEditing(file: Coordinate, current: Version): Editing {
     draft,
     current,
     changed: saved !== undefined,
+    hold: () => {
+      setHolders((count) => count + 1);
+      return () => setHolders((count) => count - 1);
+    },
     apply,
     setText: (text) => saveDraft({ ...draft, content: { encoding: draft.content.encoding, text } }),
     settle: () => queue.current ?? Promise.resolve(true),

@@ -1,12 +1,14 @@
 import { useMemo } from "preact/hooks";
-import type { Version } from "../api/files";
+import { filePath, readVersion, type Version } from "../api/files";
+import type { GrayRuleList } from "../api/generated";
 import { invalidInput } from "../api/http";
+import { ONCE, useLive, useReading } from "../api/live";
 import type { Content } from "../text/content";
 import { displayText } from "../text/marks";
 import { mergeTexts, type Conflict } from "../text/merge";
 import { Button } from "../ui/button";
+import { Sides } from "../ui/conflicts";
 import { FormDialog, openDialog } from "../ui/dialog";
-import { Checkbox } from "../ui/fields";
 import { Notice } from "../ui/status";
 import { t } from "../i18n/words";
 import { findDraft, saveDraft, type Draft } from "../components/drafts";
@@ -24,16 +26,46 @@ function listChoices({ mine, theirs }: Conflict): Choice[] {
   return mine && /[\r\n]$/.test(theirs) ? ["mine", "theirs", "both"] : ["mine", "theirs"];
 }
 
-/** Offers a merge if the file has a newer release than the one that the draft was made from. */
-export function MergeNotice({ editing: { draft, current } }: { editing: Editing }) {
-  const outdated = draft.base.release !== current.release;
-  const pieces = useMemo(() => (outdated ? mergeDraft(draft, current) : []), [draft, current]);
-  if (!outdated) return null;
-  const conflicts = pieces.filter((piece) => typeof piece !== "string");
-  const save = (content: Content) => {
-    if (findDraft(draft.file) !== draft) throw invalidInput(t.draftChanged);
-    saveDraft({ ...draft, base: current, content });
+/** Offers a merge if the file, or the canary rule that is edited, has a newer release than the draft was made from. */
+export function MergeNotice({ editing: { draft, current, changed } }: { editing: Editing }) {
+  const { file, base, rule, ruleBase } = draft;
+  const release = useLive<GrayRuleList>(ruleBase && `${filePath(file)}/gray`, {
+    cluster: file.cluster,
+  }).value?.rules.find(({ name }) => name === rule)?.release;
+  const ofRule = useReading(
+    release === ruleBase?.release ? undefined : release,
+    (signal) => readVersion(file, release!, signal),
+    ONCE,
+  ).value;
+  const ruleDraft = useMemo(() => ruleBase && { ...draft, base: ruleBase }, [draft]);
+  const save = (merged: Partial<Draft>) => {
+    if (findDraft(file) !== draft) throw invalidInput(t.draftChanged);
+    saveDraft({ ...draft, ...merged });
   };
+  if (ruleDraft && ofRule)
+    return (
+      <MergeOffer draft={ruleDraft} current={ofRule} save={(content) => save({ content, ruleBase: ofRule })}>
+        {t.ruleChangedMeanwhile}
+      </MergeOffer>
+    );
+  if (!changed || base.release === current.release) return null;
+  return (
+    <MergeOffer draft={draft} current={current} save={(content) => save({ content, base: current })}>
+      {current.release === 0 ? t.deletedMeanwhile : t.releasedMeanwhile(current.release)}
+    </MergeOffer>
+  );
+}
+
+interface OfferProps {
+  draft: Draft;
+  current: Version;
+  save: (merged: Content) => void;
+  children: string;
+}
+
+function MergeOffer({ draft, current, save, children }: OfferProps) {
+  const pieces = useMemo(() => mergeDraft(draft, current), [draft, current]);
+  const conflicts = pieces.filter((piece) => typeof piece !== "string");
   const merge = async (choices: Choice[]) => {
     const text = pieces
       .map((piece) => (typeof piece === "string" ? piece : resolve(piece, choices[conflicts.indexOf(piece)]!)))
@@ -77,7 +109,7 @@ export function MergeNotice({ editing: { draft, current } }: { editing: Editing 
     );
   return (
     <Notice tone="warning" action={action}>
-      {current.release === 0 ? t.deletedMeanwhile : t.releasedMeanwhile(current.release)}
+      {children}
     </Notice>
   );
 }
@@ -109,17 +141,16 @@ function ConflictDialog({
     >
       <p>{t.conflictHelp}</p>
       {conflicts.map((conflict, i) => (
-        <fieldset class="row">
-          <legend>{t.conflictNumber(i + 1)}</legend>
-          {(byLines ? listChoices(conflict) : (["mine", "theirs"] as const)).map((side) => (
-            <div class="conflict-side inset">
-              <Checkbox type="radio" required name={`conflict-${i}`} value={side}>
-                {t.conflictSides[side]}
-              </Checkbox>
-              <code class="block">{displayText(resolve(conflict, side)) || t.emptyValue}</code>
-            </div>
-          ))}
-        </fieldset>
+        <Sides
+          label={t.conflictNumber(i + 1)}
+          name={`conflict-${i}`}
+          sides={Object.fromEntries(
+            (byLines ? listChoices(conflict) : (["mine", "theirs"] as const)).map((side) => [
+              side,
+              <code class="block">{displayText(resolve(conflict, side)) || t.emptyValue}</code>,
+            ]),
+          )}
+        />
       ))}
     </FormDialog>
   );

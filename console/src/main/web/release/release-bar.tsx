@@ -42,7 +42,7 @@ export function ReleaseBar({ editing, check, typing, dialog }: Props) {
     const { stable, rules } = await read<GrayRuleList>(`${filePath(file)}/gray`, { query: { cluster: file.cluster } });
     const edited = rules.find(({ name }) => name === draft.rule);
     // If the rule has ended, this becomes an ordinary draft, which can start a new one.
-    if (!edited) saveDraft({ ...draft, rule: undefined });
+    if (!edited) saveDraft({ ...draft, rule: undefined, ruleBase: undefined });
     openDialog(<RuleDialog file={file} stable={stable} rule={edited} rules={rules} />);
   };
   useKeys({

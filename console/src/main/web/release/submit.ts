@@ -82,7 +82,7 @@ export async function submitChange(
     edits: [...edits, ...deletions],
   };
   const { id } = await (earlier?.state === "DRAFT"
-    ? call<Change>("PUT", `${changes}/${earlier.id}`, { body })
+    ? call<Change>("PUT", `${changes}/${earlier.id}`, { body, ifMatch: earlier.digest })
     : call<Change>("POST", changes, { query: { revises }, body }));
   if (earlier && earlier.id !== id)
     await call("POST", `${changes}/${id}/comments`, { body: { text: t.revisesComment(`#${earlier.id}`) } });

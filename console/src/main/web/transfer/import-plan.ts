@@ -35,7 +35,7 @@ export async function planImport(env: string, archive: Archive): Promise<ImportP
   const existing = new Set(current.map(filePath));
   const results: (ImportedDraft | string)[] = [];
   for (let i = 0; i < files.length; i += FILES_PER_CHECK)
-    results.push(...(await toDrafts(env, { ...archive, files: files.slice(i, i + FILES_PER_CHECK) }, existing)));
+    results.push(...(await toDrafts(env, archive, files.slice(i, i + FILES_PER_CHECK), existing)));
   const plan = await dryRun(
     env,
     results.filter((result) => typeof result !== "string"),
@@ -43,17 +43,32 @@ export async function planImport(env: string, archive: Archive): Promise<ImportP
   return { ...plan, refused: [...results.filter((result) => typeof result === "string"), ...plan.refused] };
 }
 
+const hasProfiles = (file: string) => /\.(properties|xml|ya?ml|json)$/i.test(file);
+
+/** A profile's file, such as app-eu.yaml, also has the environment-specific keys of app.yaml. */
+function listEnvironmentKeys(all: Archive["files"], application: string | undefined, name: string): string[] {
+  const keys = all
+    .filter((each) => each.application === application)
+    .filter(
+      ({ file }) =>
+        file === name || (hasProfiles(name) && hasProfiles(file) && name.startsWith(file.replace(/\.\w+$/, "-"))),
+    )
+    .flatMap(({ settings }) => settings?.environmentKeys ?? []);
+  return [...new Set(keys)];
+}
+
 /** Returns a draft for each file that differs, or why it is refused. The server encrypts the secrets for the target. */
 async function toDrafts(
   env: string,
-  { from, files, copySecrets, skipEnvironmentKeys }: Archive,
+  { from, files: all, copySecrets, skipEnvironmentKeys }: Archive,
+  files: Archive["files"],
   existing: Set<string>,
 ): Promise<(ImportedDraft | string)[]> {
   const body = {
     from,
     omitSecrets: !copySecrets,
     files: files.map(({ application, cluster, file, content, settings }) => ({
-      environmentKeys: skipEnvironmentKeys ? settings?.environmentKeys : undefined,
+      environmentKeys: skipEnvironmentKeys ? listEnvironmentKeys(all, application, file) : undefined,
       application,
       cluster,
       file,

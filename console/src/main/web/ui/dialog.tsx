@@ -1,6 +1,8 @@
 import { Fragment, type ComponentChildren, type JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { accidents } from "../api/accidents";
 import { toProblem } from "../api/http";
+import { localize } from "../i18n/server";
 import { t } from "../i18n/words";
 import { Button } from "./button";
 import { opened } from "./dialog-state";
@@ -23,6 +25,29 @@ export function closeDialog(): void {
 }
 
 export function DialogHost() {
+  return (
+    <>
+      <OpenedDialog />
+      <AccidentDialog />
+    </>
+  );
+}
+
+/** Asks whether a refused write is intended. It covers the form that sent the write, which keeps its input. */
+function AccidentDialog() {
+  const [accident] = useStore(accidents);
+  if (!accident) return null;
+  const decline = () => accident.answer(false);
+  return (
+    <Dialog key={accident} title={t.isThisIntended} close={decline}>
+      <Form danger action={t.goOnAnyway} onSubmit={() => accident.answer(true)} onCancel={decline}>
+        <p>{localize(accident.message)}</p>
+      </Form>
+    </Dialog>
+  );
+}
+
+function OpenedDialog() {
   const shown = useStore(opened);
   if (!shown) return null;
   return (

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { Problem, toProblem } from "../api/http";
 import { t } from "../i18n/words";
 import { Button } from "./button";
+import { ConflictChoices, EditConflict } from "./conflicts";
 import { ErrorNotice } from "./shown";
 
 /** The submitted fields of a form, by name. */
@@ -82,6 +83,7 @@ export function Form({ action, danger, blocked, hint, onSubmit, onCancel, progre
       onKeyDown={submitByKey}
     >
       {children}
+      {problem instanceof EditConflict && <ConflictChoices conflict={problem} />}
       <div class="form-actions stack tight">
         {progress}
         {problem && <ErrorNotice problem={problem} />}

@@ -1,7 +1,11 @@
 import { useState } from "preact/hooks";
+import { api } from "../../api/http";
 import { mutate } from "../../api/live";
+import { readElement, update } from "../../api/updates";
+import { applyEdit } from "../../ui/conflicts";
 import { FormDialog } from "../../ui/dialog";
 import { Checkbox, Select, toggleItem } from "../../ui/fields";
+import type { FormValues } from "../../ui/form";
 import { showToast } from "../../ui/toast";
 import { t, translate } from "../../i18n/words";
 import { GrantFields, GrantList, type Permissions } from "./grants";
@@ -29,7 +33,7 @@ export function AccessSummary({ role, groups, ...permissions }: Access) {
 
 type Holder = "user" | "token";
 
-type Named = Access & { name: string };
+type Named = Access & { name: string; id?: string; source?: string };
 
 /** A token has either a role or grants. A user can have both. */
 function takesGrants(holder: Holder, role: string): boolean {
@@ -87,11 +91,26 @@ export function GroupAndGrantFields({ holder, access, onChange }: Props) {
   );
 }
 
-/** Changes the role and the grants of the user or token at this path of the API. */
-export function AccessDialog({ holder, path, initial }: { holder: Holder; path: string; initial: Named }) {
+const showAccess = (access: Access) => (
+  <>
+    {translate(t.tokenRoles, access.role)} <AccessSummary {...access} />
+  </>
+);
+
+/** Changes the role and the grants of a local user or a token. */
+export function AccessDialog({ holder, initial }: { holder: Holder; initial: Named }) {
   const [access, setAccess] = useState<Access>(initial);
-  const save = async () => {
-    await mutate("PUT", path, { body: toAccessRequest(holder, access) });
+  const [list, id] = [`${holder}s`, initial.id ?? initial.name];
+  const readHolder = readElement(api`${list}`, (all: Record<string, Named[]>) =>
+    all[list]?.find((each) => (each.id ?? each.name) === id && each.source === initial.source),
+  );
+  // The role decides whether the grants count, so they are merged as a whole.
+  const toFields = (of: Access) => ({ permissions: toAccessRequest(holder, of) });
+  const save = async (values: FormValues) => {
+    const edit = { shown: toFields(initial), edited: toFields(access), values, show: { permissions: showAccess } };
+    await update(readHolder, (current, ifMatch) =>
+      mutate("PUT", api`${list}/${id}`, { body: applyEdit(toFields(current), edit).permissions, ifMatch }),
+    );
     showToast(t.saved);
   };
   return (

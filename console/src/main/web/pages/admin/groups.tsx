@@ -1,8 +1,10 @@
 import { useState } from "preact/hooks";
-import { api, invalidInput, read } from "../../api/http";
+import { api } from "../../api/http";
 import { mutate, useLive, type Live } from "../../api/live";
+import { create, readElement, update } from "../../api/updates";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";
+import { applyEdit } from "../../ui/conflicts";
 import { FormDialog, confirmAction, openDialog } from "../../ui/dialog";
 import { Field } from "../../ui/fields";
 import { FormValues } from "../../ui/form";
@@ -62,9 +64,17 @@ function GroupDialog({ group }: { group?: Group }) {
   const [grants, setGrants] = useState(group?.grants ?? [BLANK_GRANT]);
   const save = async (values: FormValues) => {
     const name = values.text("name");
-    const stored = (await read<{ groups: Group[] }>(api`groups`)).groups.find((other) => other.name === name);
-    if (stored && !group) throw invalidInput(t.alreadyExists(name));
-    await mutate("PUT", api`groups/${name}`, { body: { grants, keys: stored?.keys } });
+    const path = api`groups/${name}`;
+    const show = { grants: (each: Group["grants"]) => <GrantList grants={each} /> };
+    if (!group) await create(path, name, { grants });
+    else
+      await update(
+        readElement(api`groups`, ({ groups }: { groups: Group[] }) => groups.find((each) => each.name === name)),
+        (current, ifMatch) => {
+          const merged = applyEdit(current, { shown: group, edited: { grants }, values, show });
+          return mutate("PUT", path, { body: { grants: merged.grants, keys: merged.keys }, ifMatch });
+        },
+      );
     showToast(t.saved);
   };
   return (

@@ -1,133 +1,57 @@
-import { api, invalidInput, read } from "../../api/http";
-import { mutate, useLive } from "../../api/live";
+import { api, invalidInput } from "../../api/http";
+import { useLive } from "../../api/live";
 import { checkPermission } from "../../api/rights";
 import type { EnvironmentSettings, RuleList } from "../../api/types";
 import { EnvironmentName } from "../../components/environment";
+import { SettingsForm, updateSettings } from "../../components/settings-form";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";
 import { FormDialog, confirmAction, openDialog } from "../../ui/dialog";
 import { Checkbox, Field } from "../../ui/fields";
-import { Form, FormValues } from "../../ui/form";
+import type { FormValues } from "../../ui/form";
 import { Page } from "../../ui/page";
 import { Shown } from "../../ui/shown";
 import { Table } from "../../ui/table";
 import { fully, parseLocalTime, zoneName } from "../../ui/time";
-import { showToast } from "../../ui/toast";
 import { localize } from "../../i18n/server";
 import { t } from "../../i18n/words";
 
 type Freeze = EnvironmentSettings["freezes"][number];
 
-/** The server omits the default. */
-const BAKE_SECONDS = 300;
+/** The server omits these values. */
+const DEFAULTS = { bakeSeconds: 300 };
+
+const COUNT = { type: "number", min: 0, required: true };
 
 /** The approvals, retention, protection, bake time and freeze windows of an environment. */
 export function SettingsPage({ env }: { env: string }) {
   const path = api`envs/${env}/settings`;
   const settings = useLive<EnvironmentSettings>(path, {}, 60);
   const blocked = checkPermission({ environment: env, application: "*", file: "*" }, "admin");
-  // The route replaces all settings, so each change starts from the stored ones.
-  const update = async (change: (stored: EnvironmentSettings) => Partial<EnvironmentSettings>) => {
-    const stored = await read<EnvironmentSettings>(path);
-    await mutate("PUT", path, { body: { ...stored, ...change(stored) } });
-    showToast(t.saved);
-  };
-  const save = (values: FormValues) =>
-    update(() => ({
-      approvals: values.number("approvals"),
-      applicationApprovals: Object.fromEntries(values.list("applicationApprovals").map(parseRule)),
-      keepReleases: values.number("keepReleases"),
-      keepDays: values.number("keepDays"),
-    }));
-  // The protection undoes writes anyway, and the stored choice applies again when it ends.
-  const saveBake = (values: FormValues) =>
-    update(({ protect }) => ({
-      bakeSeconds: values.number("bakeSeconds"),
-      ...(protect ? {} : { bakeUndo: values.has("bakeUndo") }),
-    }));
-  const saveProtection = (values: FormValues) =>
-    update(() => ({ protect: values.has("protect"), untestedKeys: parseUntestedKeys(values.list("untestedKeys")) }));
-  const add = (freeze: Freeze) => update(({ freezes }) => ({ freezes: [...freezes, freeze] }));
+  const changeFreezes = (change: (freezes: Freeze[]) => Freeze[]) =>
+    updateSettings<EnvironmentSettings>(path, (current) => ({ ...current, freezes: change(current.freezes) }));
+  const add = (freeze: Freeze) => changeFreezes((freezes) => [...freezes, freeze]);
   const remove = (freeze: Freeze) =>
     confirmAction({
       action: t.remove,
       effect: t.removeFreezeEffect,
       run: () =>
-        update(({ freezes }) => ({
-          freezes: freezes.filter((other) => JSON.stringify(other) !== JSON.stringify(freeze)),
-        })),
+        changeFreezes((freezes) => freezes.filter((other) => JSON.stringify(other) !== JSON.stringify(freeze))),
     });
-  const count = { type: "number", min: 0, required: true };
   return (
     <Page title={t.environmentSettings} status={<EnvironmentName name={env} />}>
       <Shown of={settings}>
-        {({
-          approvals,
-          applicationApprovals = {},
-          keepReleases,
-          keepDays,
-          bakeSeconds = BAKE_SECONDS,
-          bakeUndo,
-          protect,
-          untestedKeys = {},
-          freezes,
-        }) => (
+        {(stored) => (
           <>
             <Card padded title={t.approvalsAndRetention}>
-              <Form action={t.save} blocked={blocked} onSubmit={save}>
-                <div class="fields">
-                  <Field name="approvals" {...count} label={t.approvals} initial={approvals} help={t.approvalsHelp} />
-                  <Field
-                    name="applicationApprovals"
-                    label={t.applicationApprovals}
-                    initial={Object.entries(applicationApprovals)
-                      .map((rule) => rule.join("="))
-                      .join(", ")}
-                    help={t.applicationApprovalsHelp}
-                  />
-                  <Field
-                    name="keepReleases"
-                    {...count}
-                    label={t.keepReleases}
-                    initial={keepReleases}
-                    help={t.keepHelp}
-                  />
-                  <Field name="keepDays" {...count} label={t.keepDays} initial={keepDays} help={t.keepHelp} />
-                </div>
-              </Form>
+              <ApprovalsForm {...{ path, stored, blocked }} />
             </Card>
             <Card padded title={t.protection}>
-              <Form action={t.save} blocked={blocked} onSubmit={saveProtection}>
-                <Checkbox name="protect" defaultChecked={protect}>
-                  {t.protectEnvironment}
-                </Checkbox>
-                <Field
-                  name="untestedKeys"
-                  label={t.untestedKeys}
-                  initial={formatUntestedKeys(untestedKeys)}
-                  help={t.untestedKeysHelp}
-                />
-              </Form>
-              {protect && <ProtectedApplications env={env} />}
+              <ProtectionForm {...{ path, stored, blocked }} />
+              {stored.protect && <ProtectedApplications env={env} />}
             </Card>
             <Card padded title={t.bakeTime}>
-              <Form action={t.save} blocked={blocked} onSubmit={saveBake}>
-                <Field
-                  name="bakeSeconds"
-                  {...count}
-                  label={t.bakeSeconds}
-                  initial={bakeSeconds}
-                  help={t.bakeSecondsHelp}
-                />
-                <Checkbox
-                  key={String(protect)}
-                  name="bakeUndo"
-                  defaultChecked={protect === true || bakeUndo}
-                  disabled={protect}
-                >
-                  {protect ? t.protectionUndoes : t.bakeUndo}
-                </Checkbox>
-              </Form>
+              <BakeForm {...{ path, stored, blocked }} />
             </Card>
             <Card
               title={t.freezes}
@@ -141,7 +65,7 @@ export function SettingsPage({ env }: { env: string }) {
               }
             >
               <Table
-                rows={freezes}
+                rows={stored.freezes}
                 empty={t.noFreezes}
                 columns={[
                   { title: t.reason, kind: "text", cell: ({ reason }) => reason },
@@ -160,6 +84,93 @@ export function SettingsPage({ env }: { env: string }) {
         )}
       </Shown>
     </Page>
+  );
+}
+
+interface FormProps {
+  path: string;
+  stored: EnvironmentSettings;
+  blocked: string | undefined;
+}
+
+function ApprovalsForm(form: FormProps) {
+  const read = (values: FormValues) => ({
+    approvals: values.number("approvals"),
+    applicationApprovals: Object.fromEntries(values.list("applicationApprovals").map(parseRule)),
+    keepReleases: values.number("keepReleases"),
+    keepDays: values.number("keepDays"),
+  });
+  return (
+    <SettingsForm<EnvironmentSettings> {...form} read={read}>
+      {({ approvals, applicationApprovals = {}, keepReleases, keepDays }) => (
+        <div class="fields">
+          <Field name="approvals" {...COUNT} label={t.approvals} initial={approvals} help={t.approvalsHelp} />
+          <Field
+            name="applicationApprovals"
+            label={t.applicationApprovals}
+            initial={Object.entries(applicationApprovals)
+              .map((rule) => rule.join("="))
+              .join(", ")}
+            help={t.applicationApprovalsHelp}
+          />
+          <Field name="keepReleases" {...COUNT} label={t.keepReleases} initial={keepReleases} help={t.keepHelp} />
+          <Field name="keepDays" {...COUNT} label={t.keepDays} initial={keepDays} help={t.keepHelp} />
+        </div>
+      )}
+    </SettingsForm>
+  );
+}
+
+function ProtectionForm(form: FormProps) {
+  const read = (values: FormValues) => ({
+    protect: values.has("protect"),
+    untestedKeys: parseUntestedKeys(values.list("untestedKeys")),
+  });
+  return (
+    <SettingsForm<EnvironmentSettings>
+      {...form}
+      read={read}
+      show={{ untestedKeys: (keys) => formatUntestedKeys(keys) || t.emptyValue }}
+    >
+      {({ protect, untestedKeys }) => (
+        <>
+          <Checkbox name="protect" defaultChecked={protect === true}>
+            {t.protectEnvironment}
+          </Checkbox>
+          <Field
+            name="untestedKeys"
+            label={t.untestedKeys}
+            initial={formatUntestedKeys(untestedKeys)}
+            help={t.untestedKeysHelp}
+          />
+        </>
+      )}
+    </SettingsForm>
+  );
+}
+
+function BakeForm(form: FormProps) {
+  // The protection undoes writes anyway, and the stored choice applies again when it ends.
+  const read = (values: FormValues, { protect }: EnvironmentSettings) => ({
+    bakeSeconds: values.number("bakeSeconds"),
+    ...(!protect && { bakeUndo: values.has("bakeUndo") }),
+  });
+  return (
+    <SettingsForm<EnvironmentSettings> {...form} defaults={DEFAULTS} read={read}>
+      {({ bakeSeconds, bakeUndo, protect }) => (
+        <>
+          <Field name="bakeSeconds" {...COUNT} label={t.bakeSeconds} initial={bakeSeconds} help={t.bakeSecondsHelp} />
+          <Checkbox
+            key={String(protect)}
+            name="bakeUndo"
+            defaultChecked={protect === true || bakeUndo === true}
+            disabled={protect}
+          >
+            {protect ? t.protectionUndoes : t.bakeUndo}
+          </Checkbox>
+        </>
+      )}
+    </SettingsForm>
   );
 }
 
@@ -186,7 +197,7 @@ function describeProtection({ matches, coverage }: RuleList["rules"][number]) {
   return (matches ? "" : t.protectionGetsNothing) + localize(coverage);
 }
 
-function formatUntestedKeys(patterns: Record<string, string[]>): string {
+function formatUntestedKeys(patterns: Record<string, string[]> = {}): string {
   return Object.entries(patterns)
     .flatMap(([application, keys]) => keys.map((key) => (application === "*" ? key : `${application}=${key}`)))
     .join(", ");
@@ -207,7 +218,7 @@ function parseRule(rule: string): [string, number] {
   return [application, Number(count)];
 }
 
-function FreezeDialog({ add }: { add: (freeze: Freeze) => Promise<void> }) {
+function FreezeDialog({ add }: { add: (freeze: Freeze) => Promise<unknown> }) {
   return (
     <FormDialog
       title={t.addFreeze}

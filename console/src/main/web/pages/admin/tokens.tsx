@@ -42,8 +42,7 @@ export function Tokens({ delegated }: { delegated?: boolean }) {
   const [filter, setFilter] = useState("");
   const revoke = (token: Token) =>
     confirmAction({ action: t.revoke, effect: t.revokeEffect(token.name), run: () => revokeToken(token) });
-  const edit = (token: Token) =>
-    openDialog(<AccessDialog holder="token" path={api`tokens/${token.id}`} initial={token} />);
+  const edit = (token: Token) => openDialog(<AccessDialog holder="token" initial={token} />);
   return (
     <Card
       title={delegated && t.tokens}

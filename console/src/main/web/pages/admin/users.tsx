@@ -80,7 +80,7 @@ function UserName(user: User) {
 
 function UserActions({ user }: { user: User }) {
   const { name } = user;
-  const edit = () => openDialog(<AccessDialog holder="user" path={api`users/${name}`} initial={user} />);
+  const edit = () => openDialog(<AccessDialog holder="user" initial={user} />);
   const reset = () =>
     confirmAction({
       action: t.resetPassword,

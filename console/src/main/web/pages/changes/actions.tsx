@@ -120,7 +120,7 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
       {state === "REVIEW" && (
         <Button
           kind="primary"
-          label={t.approve}
+          label={change.releasesOnApproval && approvers.length + 1 >= needed ? t.approveAndRelease : t.approve}
           blocked={cannotApprove}
           onClick={() => step("approve", { digest: reviewed })}
         />

@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { useEnvironments, useEstate } from "../../api/estate";
 import { fileLabel, locate } from "../../api/files";
+import type { CompareResponseFile as ComparedFile, ComparedKey } from "../../api/generated";
 import { api } from "../../api/http";
 import { usePreview } from "../../api/preview";
 import { checkPermission } from "../../api/rights";
@@ -18,25 +19,15 @@ import { Table } from "../../ui/table";
 import { t } from "../../i18n/words";
 import { Warnings } from "../../ui/warnings";
 import { reviewPromotion } from "./promotion";
-
-interface ComparedKey {
-  key: string;
-  profile: string;
-  status: string;
-  source?: string;
-  target?: string;
-  environmentSpecific: boolean;
-}
-
-interface ComparedFile extends Omit<Coordinate, "environment"> {
-  status: string;
-  environmentSpecific: boolean;
-  keys: ComparedKey[];
-  lines: string[];
-}
+import { explainStay } from "./reasons";
 
 function isPromotable({ status, environmentSpecific }: ComparedFile): boolean {
   return status !== "target-only" && !environmentSpecific;
+}
+
+/** Returns whether a promotion changes the file although no key is selected. */
+function hasChanges(file: ComparedFile): boolean {
+  return isPromotable(file) && (file.keys.length === 0 ? !file.kept : !file.keys.every(explainStay));
 }
 
 /** Returns the environments to compare with, starting with the one that usually precedes `env`. */
@@ -85,7 +76,7 @@ export function ComparePage({ env, query }: { env: string; query: URLSearchParam
         </Card>
       </Page>
     );
-  const promotable = (comparison.value?.files ?? []).filter(isPromotable).map((each) => locate(env, each));
+  const promotable = (comparison.value?.files ?? []).filter(hasChanges).map((each) => locate(env, each));
   const selectors = (
     <>
       <Select<string>
@@ -152,7 +143,7 @@ function FileComparison({ env, from, compared }: { env: string; from: string; co
         .flatMap((key) => listOf(key) ?? [])
         .filter((list) => compared.keys.some(({ key }) => listOf(key) === list && !ticked.includes(key))),
     );
-    const keys = ticked.length > 0 ? ticked : undefined;
+    const keys = ticked.length > 0 ? ticked : compared.kept ? ["*"] : undefined;
     const warning = partial.size > 0 ? t.partOfList([...partial].join(", ")) : undefined;
     return reviewPromotion(
       env,
@@ -161,12 +152,17 @@ function FileComparison({ env, from, compared }: { env: string; from: string; co
     );
   };
   const promotable = isPromotable(compared);
-  const label = ticked.length > 0 ? t.promoteKeys(ticked.length, env) : t.promoteAll(env);
-  const remark = ({ status, environmentSpecific }: ComparedKey | ComparedFile) => {
-    if (environmentSpecific) return t.environmentSpecific;
-    if (status === "not-compared") return t.secretNotCompared;
-    return status !== "different" && t.onlyIn(status === "source-only" ? from : env);
-  };
+  // A key is promoted in all its profiles.
+  const count = compared.keys.filter(({ key }) => ticked.includes(key)).length;
+  const unselected = compared.kept
+    ? t.promoteWholeFile
+    : compared.keys.some(explainStay)
+      ? t.promoteChanges
+      : t.promoteAll;
+  const label = count > 0 ? t.promoteKeys(count, env) : unselected(env);
+  const needsSelection = count === 0 && compared.keys.length > 0 && !hasChanges(compared);
+  const remark = ({ status }: ComparedKey | ComparedFile) =>
+    status.endsWith("-only") && t.onlyIn(status === "source-only" ? from : env);
   const show = (value: string | undefined, other = "") =>
     value === undefined ? (
       <small>{t.notSet}</small>
@@ -180,13 +176,13 @@ function FileComparison({ env, from, compared }: { env: string; from: string; co
           {fileLabel(file)}
         </a>
       }
-      extra={<small>{remark(compared)}</small>}
+      extra={<small>{explainStay({ ...compared, key: "*", profile: "", secret: false }) ?? remark(compared)}</small>}
       actions={
         promotable && (
           <Button
             kind={ticked.length > 0 ? "primary" : undefined}
             label={label}
-            blocked={checkPermission(file, "edit")}
+            blocked={checkPermission(file, "edit") ?? (needsSelection && t.selectKeysToPromote)}
             onClick={promote}
           />
         )
@@ -208,13 +204,14 @@ function FileComparison({ env, from, compared }: { env: string; from: string; co
                   >
                     <code>{row.key}</code>
                   </Checkbox>
-                  <small>
-                    {row.profile} {remark(row)}
-                  </small>
+                  <small>{[row.profile, remark(row), explainStay(row)].filter(Boolean).join(" · ")}</small>
                 </>
               ),
             },
-            { title: from, cell: ({ source, target }) => show(source, target) },
+            {
+              title: [from, compared.sourceFile].filter(Boolean).join(" / "),
+              cell: ({ source, target }) => show(source, target),
+            },
             { title: env, cell: ({ source, target }) => show(target, source) },
           ]}
         />

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { fileLabel, locate, readVersion } from "../../api/files";
-import type { PromoteRequest, PromoteResponse } from "../../api/generated";
+import type { ComparedKey, PromoteRequest, PromoteResponse } from "../../api/generated";
 import { api, call, invalidInput } from "../../api/http";
 import { mutate } from "../../api/live";
 import type { Draft } from "../../components/drafts";
@@ -11,12 +11,13 @@ import { isDefault, requireDueTime, toRolloutRequest, type Plan } from "../../re
 import { ReleaseDialog } from "../../release/release-dialog";
 import { closeOnFailure, releaseInEmergency, type Route } from "../../release/submit";
 import { fromContentBody } from "../../text/content";
-import { openDialog } from "../../ui/dialog";
+import { Dialog, openDialog } from "../../ui/dialog";
 import { Checkbox } from "../../ui/fields";
 import { splitList } from "../../ui/form";
 import { Notice } from "../../ui/status";
 import { showToast } from "../../ui/toast";
 import { Warnings } from "../../ui/warnings";
+import { explainStay } from "./reasons";
 
 type Selection = Pick<PromoteRequest, "from" | "application" | "cluster" | "file" | "keys">;
 
@@ -39,19 +40,50 @@ export async function reviewPromotion(env: string, selection: Selection, warning
         return { file, base: await readVersion(file, each.targetRelease), content: fromContentBody(each) };
       }),
   );
-  if (drafts.length === 0) throw invalidInput(listRemarks(planned).join(" ") || t.noDifferences);
+  if (drafts.length === 0)
+    return openDialog(
+      <Dialog title={t.nothingToPromote}>
+        <Remarks env={env} planned={planned} />
+      </Dialog>,
+    );
   for (const file of planned.files)
     for (const { message } of file.codedWarnings ?? []) warnings.push(`${fileLabel(file)}: ${message}`);
   openDialog(<PromotionDialog {...{ env, selection, planned, drafts, warning, warnings }} />);
 }
 
-function listRemarks({ files, earlierRollouts = [] }: PromoteResponse): string[] {
-  return [
-    ...files
-      .filter(({ skipped }) => skipped.length > 0)
-      .map((file) => `${fileLabel(file)}: ${t.notPromoted(file.skipped.map(({ key }) => key).join(", "))}`),
-    ...earlierRollouts.map(({ number, obsolete }) => (obsolete ? t.obsoletePromotion : t.runningPromotion)(number)),
-  ];
+/** What a promotion leaves alone, and why. */
+function Remarks({ env, planned: { files, earlierRollouts = [] } }: Pick<Props, "env" | "planned">) {
+  return (
+    <>
+      {files
+        .filter(({ skipped }) => skipped.length > 0)
+        .map((file) => (
+          <Notice tone="idle">
+            <strong>{t.notPromoted(fileLabel(file))}</strong>
+            {groupByReason(file.skipped, env).map(([reason, keys]) => (
+              <span class="block">
+                {reason}: {keys.join(", ")}
+              </span>
+            ))}
+          </Notice>
+        ))}
+      {earlierRollouts.map(({ number, obsolete }) => (
+        <Notice tone="warning">{(obsolete ? t.obsoletePromotion : t.runningPromotion)(number)}</Notice>
+      ))}
+    </>
+  );
+}
+
+function groupByReason(skipped: ComparedKey[], env: string): [string, string[]][] {
+  const groups = new Map<string, string[]>();
+  for (const each of skipped) {
+    const reason = explainStay(each) ?? (each.status === "target-only" ? t.onlyIn(env) : t.notSelected);
+    if (!groups.has(reason)) groups.set(reason, []);
+    groups
+      .get(reason)!
+      .push(each.key === "*" ? t.wholeFile : each.profile ? `${each.key} (${each.profile})` : each.key);
+  }
+  return [...groups];
 }
 
 interface Props {
@@ -96,9 +128,7 @@ function PromotionDialog({ env, selection, planned, drafts, warning, warnings }:
   };
   const notices = (
     <>
-      {listRemarks(planned).map((remark) => (
-        <Notice tone="warning">{remark}</Notice>
-      ))}
+      <Remarks env={env} planned={planned} />
       <Warnings of={warnings} />
       {isProtected && (
         <Checkbox checked={overrides} onChange={() => setOverrides(!overrides)}>

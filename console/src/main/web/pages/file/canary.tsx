@@ -4,14 +4,13 @@ import { read } from "../../api/http";
 import { checkPermission } from "../../api/rights";
 import type { CanaryRule, Coordinate } from "../../api/types";
 import { at } from "../../components/here";
-import { formatLabels } from "../../text/labels";
 import { findDraft, openDrafts, useDrafts } from "../../components/drafts";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";
 import { confirmAction, openDialog } from "../../ui/dialog";
 import { Table } from "../../ui/table";
 import { t } from "../../i18n/words";
-import { ReleaseRuleDialog, RuleDialog, rulePath } from "../../release/canary-dialog";
+import { ReleaseRuleDialog, RuleDialog, describeAudience, rulePath } from "../../release/canary-dialog";
 import { write } from "../../release/submit";
 
 /** The rules that give some instances another release. */
@@ -28,7 +27,8 @@ export function CanaryRules({ file, stable, rules }: { file: Coordinate; stable:
     const { from } = await read<{ from: number }>(`${filePath(file)}/diff`, {
       query: { cluster: file.cluster, to: release, context: 0, keysUpToLines: 0 },
     });
-    openDrafts([{ file, base: await readVersion(file, from), content: await readVersion(file, release), rule: name }]);
+    const ruleBase = await readVersion(file, release);
+    openDrafts([{ file, base: await readVersion(file, from), content: ruleBase, rule: name, ruleBase }]);
   };
   const remove = ({ name }: CanaryRule) =>
     confirmAction({
@@ -67,8 +67,7 @@ export function CanaryRules({ file, stable, rules }: { file: Coordinate; stable:
           {
             title: t.audience,
             kind: "text",
-            cell: (rule) =>
-              [`${rule.percent}%`, ...rule.applications, ...rule.addresses, ...formatLabels(rule.labels)].join(" · "),
+            cell: describeAudience,
           },
           {
             kind: "actions",

@@ -41,7 +41,10 @@ export function FileContent({ file, current, query }: Props) {
   const released = useRetained(
     useReading(
       base.release,
-      (signal) => (base.release ? parseKeys(file, base, signal) : Promise.resolve({ format: "", keys: [] })),
+      async (signal) => ({
+        release: base.release,
+        ...(base.release ? await parseKeys(file, base, signal) : { format: "", keys: [] }),
+      }),
       ONCE,
     ),
   );
@@ -79,10 +82,11 @@ export function FileContent({ file, current, query }: Props) {
         />
       ) : (
         <Shown of={released}>
-          {({ keys }) => (
+          {({ keys, release }) => (
             <KeyTable
               editing={editing}
               released={keys}
+              loading={release !== base.release}
               changes={check.value?.keys ?? []}
               switcher={switcher}
               chosen={chosen}

@@ -25,6 +25,8 @@ interface Props {
   editing: Editing;
   /** The keys of the release that the draft was made from. */
   released: KeyEntry[];
+  /** Whether those keys are still the ones of the release before. */
+  loading: boolean;
   /** The changes that the server found. Only these show that a secret has changed. */
   changes: KeyChange[];
   switcher: ComponentChildren;
@@ -36,7 +38,7 @@ interface Props {
 const PORTION = 100;
 
 /** The keys of a file with their comments and status. The server makes every edit. */
-export function KeyTable({ editing, released, changes, switcher, chosen, onTyping }: Props) {
+export function KeyTable({ editing, released, loading, changes, switcher, chosen, onTyping }: Props) {
   const { file, content } = editing.draft;
   const parsing = useReading(
     editing.changed ? content : undefined,
@@ -61,7 +63,7 @@ export function KeyTable({ editing, released, changes, switcher, chosen, onTypin
   const remove = ({ key, profile }: KeyRow) => lockDuring(edit({ key, profile, remove: true }));
   const undo = (row: KeyRow) =>
     lockDuring(editing.apply((latest) => undoRow({ ...editing.draft, content: latest }, released, row)));
-  const locked = renumbering || outdated;
+  const locked = renumbering || outdated || loading;
 
   const columns: Column<KeyRow>[] = [
     {
@@ -84,6 +86,7 @@ export function KeyTable({ editing, released, changes, switcher, chosen, onTypin
             forbidden={forbidden}
             chosen={row.key === chosen && !row.profile}
             onTyping={onTyping}
+            hold={editing.hold}
             save={(value) => edit({ key: row.key, profile: row.profile, value })}
           />
           {!row.change && facts.lastChanges.get(row.key)?.policy && <Pill tone="tuned" label={t.autoTuned} />}

@@ -23,19 +23,22 @@ interface Props {
   locked: boolean;
   forbidden: string | undefined;
   onTyping: (typing: boolean) => void;
+  /** Keeps the table as it is while the field is open. */
+  hold: () => () => void;
   save: (value: string) => Promise<void>;
 }
 
 /** The value of a key. A click turns it into a field. */
-export function ValueCell({ file, row, chosen, locked, forbidden, onTyping, save }: Props) {
+export function ValueCell({ file, row, chosen, locked, forbidden, onTyping, hold, save }: Props) {
   const editable = !forbidden && !row.removed && !row.shadowed;
   const [open, setOpen] = useState(false);
   useLayoutEffect(() => setOpen(chosen && editable && !row.secret && !row.change), [chosen]);
   // A field that opened from a link waits for the draft's value.
   const ready = useRef(false);
   ready.current ||= !locked;
-  if (open && ready.current)
-    return <ValueInput row={row} onTyping={onTyping} save={save} close={() => setOpen(false)} />;
+  const isField = open && ready.current;
+  useLayoutEffect(() => (isField ? hold() : undefined), [isField]);
+  if (isField) return <ValueInput row={row} onTyping={onTyping} save={save} close={() => setOpen(false)} />;
   return (
     <>
       <button

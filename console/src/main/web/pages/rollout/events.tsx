@@ -1,17 +1,47 @@
-import type { Judged, Rollout, RolloutInstance } from "../../api/types";
+import type { Rollout, RolloutInstance } from "../../api/types";
 import { Card } from "../../ui/card";
 import { Table } from "../../ui/table";
 import { Time } from "../../ui/time";
 import { localize } from "../../i18n/server";
-import { t } from "../../i18n/words";
+import { t, translate } from "../../i18n/words";
 import { verdictStatus } from "./guards";
 import { rolloutStatus } from "../../components/rollouts";
-import { isRecovery, nameStage } from "../../ui/stages";
+import { isProtectedWrite, isRecovery, nameStage } from "../../ui/stages";
 
 /** Says what happened at the rollout's last move. */
 function describeMove(rollout: Rollout): string {
   if (rollout.phase !== "STAGE" || rollout.paused) return rolloutStatus(rollout).label;
   return rollout.withdrawn ? t.valueWithdrawn : t.stageStarted(nameStage(rollout, rollout.stage));
+}
+
+interface Event {
+  time: string;
+  text: string;
+  detail?: string;
+}
+
+function listTests(rollout: Rollout): Event[] {
+  const tests = (rollout.tests ?? []).map(({ number, outcome, reason = "", started, ended }) => ({
+    time: ended ?? started,
+    text: `${nameStage(rollout, number)}: ${outcome === "running" ? t.observing : translate(t.testOutcomes, outcome)}`,
+    detail: localize(reason),
+  }));
+  const recoveries = (rollout.judged ?? []).filter((stage) => isRecovery(rollout, stage));
+  return [
+    ...tests,
+    ...recoveries.map(({ at, reason }) => ({ time: at, text: t.withoutValue, detail: localize(reason) })),
+  ];
+}
+
+function listVerdicts(rollout: Rollout): Event[] {
+  return (rollout.judged ?? []).map(({ at, step, stage, judgement, reason }) => {
+    const isObserved = step === rollout.step && judgement === "UNDECIDED" && !rollout.paused;
+    return {
+      time: at,
+      text: `${nameStage(rollout, stage)}: ${isObserved ? t.observing : verdictStatus(judgement).label}`,
+      detail: localize(reason.replace(/^inconclusive: /, "")),
+    };
+  });
 }
 
 /** The events that the rollout's record gives a time for, newest first. Instances in the same state share one row. */
@@ -22,17 +52,9 @@ export function Events({ rollout, instances }: { rollout: Rollout; instances: Ro
     const who = members.length > 3 ? t.instanceCount(members.length) : members.map(({ id }) => id).join(", ");
     return members[0] ? [{ time: members[0].time, text: `${t.instanceStates[state]}: ${who}` }] : [];
   });
-  const isObserved = ({ step, judgement }: Judged) =>
-    step === rollout.step && judgement === "UNDECIDED" && !rollout.paused;
-  const events: { time: string; text: string; detail?: string }[] = [
+  const events: Event[] = [
     { time: rollout.moved, text: describeMove(rollout), detail: localize(rollout.reason) },
-    ...(rollout.judged ?? []).map((stage) => ({
-      time: stage.at,
-      text: isRecovery(rollout, stage)
-        ? t.withoutValue
-        : `${nameStage(rollout, stage.stage)}: ${isObserved(stage) ? t.observing : verdictStatus(stage.judgement).label}`,
-      detail: localize(stage.reason.replace(/^inconclusive: /, "")),
-    })),
+    ...(isProtectedWrite(rollout) ? listTests(rollout) : listVerdicts(rollout)),
     ...responses,
     { time: rollout.created, text: t.startedBy(rollout.author) },
   ];

@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import type { InstanceState, RolloutInstance } from "../../api/types";
+import type { InstanceState, Phase, RolloutInstance } from "../../api/types";
 import { Button } from "../../ui/button";
 import { Card, Empty } from "../../ui/card";
 import { Pill } from "../../ui/status";
@@ -13,8 +13,14 @@ import { INSTANCE_TONES } from "./states";
 /** More instances are drawn on a canvas instead of as named tiles. */
 const TILES_MAX = 60;
 
+interface Props {
+  instances: RolloutInstance[];
+  notAsked: number;
+  phase: Phase;
+}
+
 /** The instances of a rollout by state. Those that need attention are always listed with their reasons. */
-export function Fleet({ instances, notAsked }: { instances: RolloutInstance[]; notAsked: number }) {
+export function Fleet({ instances, notAsked, phase }: Props) {
   const [asTable, setAsTable] = useState(false);
   const names = t.instanceStates;
   const groups = (Object.keys(INSTANCE_TONES) as InstanceState[])
@@ -55,7 +61,9 @@ export function Fleet({ instances, notAsked }: { instances: RolloutInstance[]; n
           { kind: "narrow soft", cell: ({ time }) => <Time at={time} /> },
         ]}
       />
-      {instances.length === 0 && notAsked === 0 && <Empty text={t.nobodyToAsk} />}
+      {instances.length === 0 && notAsked === 0 && (
+        <Empty text={phase === "QUEUED" || phase === "PENDING" ? t.instancesNotChosen : t.nobodyToAsk} />
+      )}
       {instances.length > 0 && !asTable && (
         <div class="padded">
           {instances.length > TILES_MAX ? (

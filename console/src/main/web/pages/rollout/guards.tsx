@@ -32,8 +32,18 @@ export function Guards({ rollout }: { rollout: Rollout }) {
 }
 
 function GuardCards({ rollout, latest }: { rollout: Rollout; latest: Judged }) {
+  const isFailed = latest.judgement === "FAILED";
+  // The comparison of a canary's work, a lost canary or a new error can fail a stage before any guard has a verdict.
+  const isExplained = latest.applications.some(({ guards }) =>
+    guards.some(({ verdict }) => verdictStatus(verdict).tone === "failed"),
+  );
   return (
     <div class="columns guards">
+      {isFailed && !isExplained && (
+        <Card title={nameStage(rollout, latest.stage)} extra={<Pill {...verdictStatus(latest.judgement)} />}>
+          <p class="padded sentence">{localize(latest.reason)}</p>
+        </Card>
+      )}
       {latest.applications.flatMap((assessment) =>
         assessment.guards.map((guard) => (
           <Card
@@ -43,7 +53,7 @@ function GuardCards({ rollout, latest }: { rollout: Rollout; latest: Judged }) {
                 {translate(t.guardNames, guard.guard)}
               </span>
             }
-            extra={<Verdict guard={guard} />}
+            extra={<Verdict guard={guard} stopped={isFailed} />}
             actions={
               <small>
                 {latest.applications.length > 1 && `${assessment.application} · `}
@@ -64,8 +74,10 @@ function GuardCards({ rollout, latest }: { rollout: Rollout; latest: Judged }) {
   );
 }
 
-function Verdict({ guard }: { guard: Guard }) {
-  const { tone, label } = verdictStatus(guard.verdict);
+function Verdict({ guard, stopped }: { guard: Guard; stopped: boolean }) {
+  const status = verdictStatus(guard.verdict);
+  const { tone, label }: Status =
+    stopped && status.tone === "warning" ? { tone: "idle", label: t.testOutcomes.stopped } : status;
   return (
     <Pill tone={tone} label={guard.change === undefined ? label : `${label}, ${formatChange(guard, guard.change)}`} />
   );

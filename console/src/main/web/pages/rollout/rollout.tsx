@@ -1,10 +1,11 @@
 import { useEffect, useState } from "preact/hooks";
 import { describeFiles, locate, readVersion } from "../../api/files";
-import { api } from "../../api/http";
+import { api, invalidInput, read } from "../../api/http";
 import { mutate, ONCE, useLive } from "../../api/live";
 import { checkAdvance } from "../../api/refusals";
 import { checkPermission, currentUser } from "../../api/rights";
 import type { ChangeDetails, InstancePage, Rollout, RolloutInstance } from "../../api/types";
+import { update } from "../../api/updates";
 import { at } from "../../components/here";
 import { UnreachableNotices } from "../../components/instances";
 import { RolloutTable, rolloutStatus } from "../../components/rollouts";
@@ -88,7 +89,7 @@ export function RolloutPage({ env, number }: { env: string; number: number }) {
                 {/* A write that was rolled back at once has stored no instances. */}
                 {(now.strategy !== "checked" || now.targets > 0) && (
                   <Shown of={fleet}>
-                    {({ notAsked }) => <Fleet instances={instances} notAsked={notAsked.length} />}
+                    {({ notAsked }) => <Fleet instances={instances} notAsked={notAsked.length} phase={now.phase} />}
                   </Shown>
                 )}
                 <Events rollout={now} instances={instances} />
@@ -103,6 +104,17 @@ export function RolloutPage({ env, number }: { env: string; number: number }) {
 
 function listMoves({ environment, files }: Rollout): Move[] {
   return files.map((file) => ({ file: locate(environment, file), from: file.before, to: file.after }));
+}
+
+/** Ends the stage that the user has seen, and no later one. */
+function advanceStage(path: string, shown: Rollout): Promise<unknown> {
+  return update(
+    () => read<Rollout>(path).then((value) => ({ value, tag: String(value.step) })),
+    ({ phase, stage }, ifMatch) => {
+      if (phase !== shown.phase || stage !== shown.stage) throw invalidInput(t.stageEndedMeanwhile);
+      return mutate("POST", `${path}/promote`, { ifMatch });
+    },
+  );
 }
 
 function RolloutActions({ rollout, path }: { rollout: Rollout; path: string }) {
@@ -150,7 +162,8 @@ function RolloutActions({ rollout, path }: { rollout: Rollout; path: string }) {
 
   const blocked = checkPermission(files, "release");
   const send = (command: string, message?: string) => mutate("POST", `${path}/${command}`, { query: { message } });
-  const advance = () => confirmAction({ action: t.advance, effect: t.advanceEffect, run: () => send("promote") });
+  const advance = () =>
+    confirmAction({ action: t.advance, effect: t.advanceEffect, run: () => advanceStage(path, rollout) });
   const abort = () =>
     confirmAction({ action: t.abort, asksReason: true, effect: t.abortEffect, run: (reason) => send("abort", reason) });
   return (

@@ -23,5 +23,6 @@ public record CompareResponse(String from, String to, int equalFiles, List<File>
             List<ComparedKey> keys,
             @JsonPropertyDescription("For a text file, the lines that only the target (-) or the source (+) has.")
                     List<String> lines,
-            @JsonPropertyDescription("The name in the source, if it is another one.") @Nullable String sourceFile) {}
+            @JsonPropertyDescription("The name in the source, if it is another one.") @Nullable String sourceFile,
+            @JsonPropertyDescription("For a file without keys, the same as kept of a key.") @Nullable String kept) {}
 }

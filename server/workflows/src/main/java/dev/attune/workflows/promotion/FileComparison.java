@@ -215,7 +215,8 @@ final class FileComparison {
                 isEnvironmentSpecific(),
                 describeKeys(differences, kept),
                 listChangedLines(),
-                findSourceName());
+                findSourceName(),
+                promotion == null ? toWord(kept.get(KeyPatterns.WHOLE_FILE)) : null);
     }
 
     private List<ComparedKey> describeKeys(List<KeyDifference> keys, Map<String, KeepReason> kept) {

@@ -126,6 +126,24 @@ class ConsoleEditingIT extends ConsoleFixture {
     }
 
     @Test
+    void emptiedFile_isReleasedOnlyAfterAConfirmation() throws Exception {
+        String path = openNewFile("emptied", "a=1\n");
+        browser.click("Remove a");
+        browser.click("Review and release");
+        browser.click("Release to");
+        browser.sees("The content is empty");
+        assertThat(browser.text()).doesNotContain("--accept-warning");
+        browser.click("Cancel");
+        browser.sees("Nothing was released");
+        awaitContent(path, "a=1\n");
+
+        browser.click("Release to");
+        browser.sees("The content is empty");
+        browser.confirm("Yes, go on");
+        awaitContent(path, "");
+    }
+
+    @Test
     void keyThatBothSidesAdd_needsAChoice() {
         String path = openNewFile("twice", "a=1\nb=1\n");
         addKey("timeout", "5");

@@ -10,6 +10,7 @@ import dev.attune.harness.junit.Needs;
 import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.model.config.InstanceSpec;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -120,6 +121,36 @@ class ConsoleOperationsIT extends ConsoleFixture {
     }
 
     @Test
+    void promotion_saysWhyKeysStay_andCopiesThoseThatAreSelected() throws Exception {
+        String content =
+                "db: %1$s\npassword: '{secret}%1$s'\n---\nspring.config.activate.on-profile: eu\ndb: eu-%1$s\n";
+        for (String environment : List.of("source", "target")) {
+            server.put(environment, "shop", "a.yaml", "pool: 10\n" + content.formatted(environment));
+            server.put(environment, "shop", "motd.txt", "This is " + environment);
+        }
+        server.put("source", "shop", "a.yaml", "pool: 20\n" + content.formatted("source"));
+        browser.open("envs/target/compare?from=source");
+        browser.sees("motd.txt Has always differed");
+        browser.click("Promote the changes to target");
+        browser.sees("Has always differed: db, db (eu) Each environment keeps its own secrets: password");
+        browser.confirm("Release to target");
+
+        browser.open("envs/target/compare?from=source");
+        browser.assertBlocked("Promote the changes", "All these keys stay");
+        browser.click("db");
+        browser.click("Promote 2 keys to target");
+        browser.confirm("Release to target");
+        assertThat(new String(download(file("target")), StandardCharsets.UTF_8))
+                .contains("pool: 20", "db: source", "db: eu-source");
+        awaitContent(file("target") + "?secrets=reveal&key=password", "target");
+
+        browser.open("envs/target/compare?from=source");
+        browser.click("Promote the whole file");
+        browser.confirm("Release to target");
+        awaitContent("envs/target/apps/shop/files/motd.txt", "This is source");
+    }
+
+    @Test
     @OnlyInLongRun
     void scheduledPromotion_waits_andReleasesOnlyWhatWasReviewed() throws Exception {
         server.put("early", "shop", "a.yaml", "pool: 10\n");
@@ -157,7 +188,8 @@ class ConsoleOperationsIT extends ConsoleFixture {
 
         server.put("upstream", "shop", "a.yaml", "pool: 10\n");
         browser.turnTo("envs/fed/compare?from=upstream");
-        browser.click("Promote all");
+        browser.click("pool");
+        browser.click("Promote 1 key");
         browser.assertBlocked("Release to fed", "This undoes an emergency release");
         browser.click("Promote these values anyway");
         releaseInEmergency();

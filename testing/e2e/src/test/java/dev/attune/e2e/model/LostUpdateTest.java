@@ -304,13 +304,22 @@ class LostUpdateTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void editor_showsBothValues() {
-        proxy.beforeNextWrite(() -> bob.ok("", "set", "test/shop/app.yaml", "a", "3"));
-        ProcessResult result = ann.runWith(
-                Map.of("EDITOR", "echo 'a: 2' >", "TMPDIR", home.toString()), "", "edit", "test/shop/app.yaml");
+    void editor_showsBothValues_butNoNewSecret() {
+        assertThat(editWhileBobSets("a: 2", "3")).contains("-a: 3", "+a: 2", "is saved in");
+        assertThat(editWhileBobSets("a: \"{secret}hush\"", "4"))
+                .contains("+a: 4", "is saved in")
+                .doesNotContain("hush");
+    }
 
+    private String editWhileBobSets(String content, String value) {
+        proxy.beforeNextWrite(() -> bob.ok("", "set", "test/shop/app.yaml", "a", value));
+        ProcessResult result = ann.runWith(
+                Map.of("EDITOR", "echo '" + content + "' >", "TMPDIR", home.toString()),
+                "",
+                "edit",
+                "test/shop/app.yaml");
         assertThat(result.code()).isNotZero();
-        assertThat(result.text()).contains("-a: 3", "+a: 2", "is saved in");
+        return result.text();
     }
 
     /** Runs Bob's command after the reads of Ann's, and returns the result of hers. */

@@ -102,7 +102,7 @@ public final class EditCommand extends BaseCommand {
             try {
                 return release(file, edited, original.release());
             } catch (AttuneException e) {
-                if (e.code() == ErrorCode.CONFLICT) showBothVersions(file, original.release(), edited);
+                if (e.code() == ErrorCode.CONFLICT) showConflict(file, original, edited);
                 if (e.code() != ErrorCode.INVALID_ARGUMENT
                         || !context.terminal().interactive()) throw e;
                 context.terminal().say("attune: " + ApiWords.describeError(String.valueOf(e.getMessage())));
@@ -111,17 +111,23 @@ public final class EditCommand extends BaseCommand {
         }
     }
 
-    private void showBothVersions(Coordinate file, long base, byte[] edited) {
-        new FileApi(context.client())
-                .findContent(file)
-                .filter(current -> current.release() != base)
-                .map(current -> UnifiedDiff.ofFile(
+    /** Compares the edit with the current release. An edit that has a new secret is not printed, so the other user's change is shown instead. */
+    private void showConflict(Coordinate file, FileApi.Content original, byte[] edited) {
+        FileApi.Content current =
+                new FileApi(context.client()).findContent(file).orElse(original);
+        if (current.release() == original.release()) return;
+        String name = "release " + current.release();
+        String theirs = InputReader.describe(current.bytes());
+        String own = InputReader.describe(edited);
+        String difference = own.contains(SecretSyntax.MARK)
+                ? UnifiedDiff.ofFile(
                         file.file(),
-                        "release " + current.release(),
-                        InputReader.describe(current.bytes()),
-                        "your edit",
-                        InputReader.describe(edited)))
-                .ifPresent(difference -> difference.lines().forEach(context.terminal()::say));
+                        "release " + original.release(),
+                        InputReader.describe(original.bytes()),
+                        name,
+                        theirs)
+                : UnifiedDiff.ofFile(file.file(), name, theirs, "your edit", own);
+        difference.lines().forEach(context.terminal()::say);
     }
 
     private void runEditor(Path local) throws IOException, InterruptedException {

@@ -100,7 +100,6 @@ public final class SettingsCommands {
         public Integer call() {
             ApiClient client = context.client();
             ApiPath path = ApiPath.fileInAllOverlays(argument.file()).resolve("settings");
-
             boolean change = shared != null
                     || owner != null
                     || !tags.isEmpty()
@@ -253,7 +252,6 @@ public final class SettingsCommands {
         public Integer call() {
             ApiClient client = context.client();
             ApiPath path = ApiPath.environment(environment).resolve("settings");
-
             boolean change = thaw
                     || Stream.of(
                                     approvals,

@@ -742,6 +742,7 @@ export interface components {
             deleteSecrets?: string[];
             undoEmergency?: string[];
             omitSecrets?: boolean;
+            selfHeal?: boolean;
         };
         DesiredSettings: {
             public?: boolean;
@@ -838,6 +839,11 @@ export interface components {
             files: components["schemas"]["FileDrift"][];
             codedWarnings?: components["schemas"]["CodedWarning"][];
             notes?: string[];
+            kept?: {
+                [key: string]: string[];
+            };
+            onlyRecorded?: string[];
+            stopped?: string[];
         };
         DryRunRequest: {
             from?: string | null;

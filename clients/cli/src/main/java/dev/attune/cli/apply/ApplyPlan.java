@@ -2,6 +2,7 @@ package dev.attune.cli.apply;
 
 import dev.attune.api.ApiValues;
 import dev.attune.api.apply.AppliedCommit;
+import dev.attune.api.apply.DesiredFile;
 import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.FileProblem;
 import dev.attune.api.apply.SourceRollout;
@@ -9,6 +10,7 @@ import dev.attune.api.apply.SourceUpdate;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.output.WarningLog;
+import dev.attune.model.config.Coordinate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param changes the valid files, in the order of their release
  * @param problems the files that cannot be released
+ * @param releasable whether the changes may be released: the only problems, if any, are stopped edits of other applications
  * @param releasing the number of files whose desired content is in a rollout
  * @param conditions the approvals and freezes that the release would meet; only in a dry run
- * @param ownership the files that the source adopts and forgets, and the changes that it tracked before this run
  * @param rollouts the running rollouts that deliver values of the source, and the obsolete ones. A plan for a release has stopped those
  * @param commit the commit to record as applied; null if there is no new one
  */
@@ -30,13 +32,17 @@ public record ApplyPlan(
         ImportedEnvironment imported,
         List<Step> changes,
         List<FileProblem> problems,
+        boolean releasable,
         int unchanged,
         int releasing,
         Remarks remarks,
         List<String> conditions,
-        SourceUpdate ownership,
+        Ownership ownership,
         List<SourceRollout> rollouts,
         @Nullable AppliedCommit commit) {
+    /** The consequence of a stopped edit for a plan that {@link #isPartial}. */
+    public static final String PARTIAL = "only the other applications were applied";
+
     private static final int PROBLEMS_SHOWN = 20;
 
     /**
@@ -54,6 +60,15 @@ public record ApplyPlan(
                     .findFirst();
         }
     }
+
+    /**
+     * What the server learns of the source besides its changes.
+     *
+     * @param update the files that the source adopts and forgets, and the changes that it tracked before this run
+     * @param recorded the unchanged files that the source submits, so that its next changes are recognized
+     * @param edited the files with manual edits that stay
+     */
+    public record Ownership(SourceUpdate update, List<DesiredFile> recorded, Set<Coordinate> edited) {}
 
     /** What the user must know besides the diffs. */
     public record Remarks(List<String> notes, List<CodedWarning> warnings) {}
@@ -80,13 +95,25 @@ public record ApplyPlan(
         return !changes.isEmpty() || releasing > 0;
     }
 
+    /** Returns whether the plan releases the changes of some applications although others have a stopped edit. */
+    public boolean isPartial() {
+        return releasable && !problems.isEmpty() && !changes.isEmpty();
+    }
+
+    /** Returns whether there is a reason to carry out the plan, and none against it. */
+    public boolean mayRun() {
+        return problems.isEmpty() || isPartial();
+    }
+
     /** Throws if a file is invalid. The message starts with {@code consequence}. */
     public void requireValid(String environment, String consequence) {
         if (problems.isEmpty()) return;
         // Leaving out a renamed file would only delete the old one.
         boolean deletes = files().stream().anyMatch(each -> each.drift().kind() == DriftState.DELETED);
         throw new IllegalArgumentException(consequence
-                + (deletes ? ". Correct these files:" : ". Correct these files, or leave them out with --exclude:")
+                + (deletes || releasable
+                        ? ". Correct these files:"
+                        : ". Correct these files, or leave them out with --exclude:")
                 + listProblems(environment));
     }
 

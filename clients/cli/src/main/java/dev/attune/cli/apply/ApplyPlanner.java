@@ -23,6 +23,8 @@ import dev.attune.cli.output.Progress;
 import dev.attune.cli.output.Terminal;
 import dev.attune.config.edit.TypoFinder;
 import dev.attune.config.format.Format;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -40,6 +42,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +65,10 @@ public final class ApplyPlanner {
     private final List<ManagedPath> adopt = new ArrayList<>();
     private final List<String> forget = new ArrayList<>();
     private final Map<Long, SourceRollout> rollouts = new TreeMap<>();
+    private final Map<Coordinate, List<String>> kept = new LinkedHashMap<>();
+    private final Set<String> onlyRecorded = new HashSet<>();
+    private final List<DesiredFile> recorded = new ArrayList<>();
+    private final Set<String> stoppedFiles = new HashSet<>();
     private List<DesiredFile> deletions = List.of();
     /** Null if the command does not read Git. */
     private @Nullable CommitOrder commits;
@@ -69,6 +77,7 @@ public final class ApplyPlanner {
     private List<String> undoEmergency = List.of();
     private Set<String> emergencies = Set.of();
     private boolean copySecrets;
+    private boolean selfHeal;
     private int unchanged;
     private int releasing;
 
@@ -98,6 +107,12 @@ public final class ApplyPlanner {
     /** Lets the source undo the emergency releases of these keys. */
     public ApplyPlanner undoEmergency(List<String> keys) {
         undoEmergency = List.copyOf(keys);
+        return this;
+    }
+
+    /** Decides whether the source overwrites the manual edits of keys that it has not changed. */
+    public ApplyPlanner selfHeal(boolean overwrite) {
+        selfHeal = overwrite;
         return this;
     }
 
@@ -141,9 +156,13 @@ public final class ApplyPlanner {
             compareAll(state, prune);
         }
         // An older commit does not show that the source was corrected, so its unchanged files stay protected.
-        if (commit.older()) adopt.clear();
+        if (commit.older()) List.of(adopt, recorded).forEach(List::clear);
+        holdBackStopped();
         List<ApplyPlan.Step> steps = validate(release);
         remarks.addAll(notes);
+        if (!kept.isEmpty() && !selfHeal)
+            remarks.add(
+                    "To copy manual edits into the source, use attune environment pull. To overwrite them, add --self-heal.");
         doubts.addAll(warnings);
         rollouts.values().forEach(each -> remarks.add(RolloutNotes.describe(each, false)));
         stopped.forEach(each -> rollouts.put(each.number(), each));
@@ -151,13 +170,48 @@ public final class ApplyPlanner {
                 imported,
                 steps,
                 problems.stream().map(this::addOrigin).toList(),
+                problems.stream().allMatch(each -> stoppedFiles.contains(each.path())),
                 unchanged,
                 releasing,
                 new ApplyPlan.Remarks(remarks.stream().distinct().toList(), List.copyOf(doubts)),
                 List.copyOf(conditions),
-                new SourceUpdate(adopt, forget, state.changes()),
+                new ApplyPlan.Ownership(
+                        new SourceUpdate(adopt, forget, state.changes()),
+                        List.copyOf(recorded),
+                        Set.copyOf(kept.keySet())),
                 List.copyOf(rollouts.values()),
                 commit.newest());
+    }
+
+    /** Returns the keys whose manual edits the source lacks and would keep, by file. Fails if a file cannot be compared. */
+    public Map<Coordinate, List<String>> findManualEdits() {
+        for (PlannedFile each :
+                compare(imported.files().entrySet().stream().map(this::describe).toList()))
+            if (each.drift().kind() == DriftState.REFUSED)
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION,
+                        "No file was changed. " + each.file() + ": "
+                                + each.drift().problem());
+        return kept;
+    }
+
+    /** Leaves out the applications that have a stopped edit, and those that need one of their files. */
+    private void holdBackStopped() {
+        if (stoppedFiles.isEmpty()) return;
+        Set<String> held = new TreeSet<>();
+        stoppedFiles.forEach(path -> held.add(toCoordinate(path).application()));
+        ReleaseOrder order = new ReleaseOrder(differing);
+        for (int known = 0; known < held.size(); ) {
+            known = held.size();
+            for (PlannedFile each : differing)
+                if (order.needs(each).stream()
+                        .anyMatch(needed -> held.contains(needed.file().application())))
+                    held.add(each.file().application());
+        }
+        Predicate<String> isHeld = path -> held.contains(toCoordinate(path).application());
+        if (differing.removeIf(each -> isHeld.test(each.path())))
+            notes.add("The other changes of " + String.join(", ", held) + " wait until the source is corrected.");
+        adopt.removeIf(each -> isHeld.test(each.path()));
     }
 
     /** Names the source's file if the import has renamed it. */
@@ -186,22 +240,33 @@ public final class ApplyPlanner {
 
     /** Replaces the result of an earlier comparison. */
     private void compareAll(SourceState state, PruneRule prune) throws IOException, InterruptedException {
-        List.of(differing, problems, notes, warnings, conditions, adopt, forget, rollouts.values())
+        List.of(
+                        differing,
+                        problems,
+                        notes,
+                        warnings,
+                        conditions,
+                        adopt,
+                        forget,
+                        rollouts.values(),
+                        kept.keySet(),
+                        onlyRecorded,
+                        recorded,
+                        stoppedFiles)
                 .forEach(Collection::clear);
         unchanged = 0;
         releasing = 0;
         compare(deletions).forEach(this::add);
         emergencies = Set.copyOf(ApiValues.orEmpty(state.emergencies()));
-        boolean omitSecrets = from != null && !from.equals(source.environment()) && !copySecrets;
         Map<String, ManagedPath> absent = new LinkedHashMap<>();
         state.files().forEach(each -> absent.put(each.path(), each));
-        for (PlannedFile each : compare(imported.files().entrySet().stream()
-                .map(file -> describe(file, omitSecrets))
-                .toList())) {
+        for (PlannedFile each :
+                compare(imported.files().entrySet().stream().map(this::describe).toList())) {
             ManagedPath managed = new ManagedPath(
                     each.path(), Objects.requireNonNull(each.desired().origin()));
             // Adopting a file also tells the server that the source has caught up with an emergency release.
-            boolean known = managed.equals(absent.remove(each.path())) && !emergencies.contains(each.path());
+            boolean known = managed.equals(absent.remove(each.path()))
+                    && (!emergencies.contains(each.path()) || kept.containsKey(each.file()));
             if (!known && each.drift().kind() == DriftState.SAME) adopt.add(managed);
             String other = each.drift().source();
             if (!other.isEmpty() && !other.equals(source.name()))
@@ -217,7 +282,8 @@ public final class ApplyPlanner {
         if (imported.settings() == null) PublicFileInference.apply(differing, notes);
     }
 
-    private DesiredFile describe(Map.Entry<Coordinate, byte[]> file, boolean omitSecrets) {
+    private DesiredFile describe(Map.Entry<Coordinate, byte[]> file) {
+        boolean omitSecrets = from != null && !from.equals(source.environment()) && !copySecrets;
         String path = PlannedFile.pathOf(file.getKey());
         DesiredSettings settings = imported.settings() == null
                 ? null
@@ -230,11 +296,12 @@ public final class ApplyPlanner {
                 settings,
                 ApiValues.emptyToNull(deleteSecrets),
                 findAllowedUndos(path),
-                omitSecrets ? true : null);
+                omitSecrets ? true : null,
+                selfHeal ? true : null);
     }
 
     private DesiredFile deletion(String path) {
-        return new DesiredFile(path, null, null, null, null, null, findAllowedUndos(path), null);
+        return new DesiredFile(path, null, null, null, null, null, findAllowedUndos(path), null, null);
     }
 
     private @Nullable List<String> findAllowedUndos(String path) {
@@ -269,8 +336,10 @@ public final class ApplyPlanner {
         if (drift.kind() == DriftState.REFUSED)
             problems.add(new FileProblem(file.path(), String.valueOf(drift.problem())));
         else if (drift.kind() == DriftState.RELEASING) releasing++;
-        else if (drift.kind() == DriftState.SAME && !drift.settingsChanged()) unchanged++;
+        else if (drift.kind() == DriftState.SAME && (!drift.settingsChanged() || onlyRecorded.contains(file.path())))
+            unchanged++;
         else differing.add(file);
+        if (onlyRecorded.contains(file.path()) && !file.isDeletion()) recorded.add(file.desired());
         if (drift.kind() != DriftState.REFUSED && drift.problem() != null) warn(file, drift.problem());
         ApiValues.orEmpty(drift.warnings()).forEach(warning -> warn(file, warning));
     }
@@ -291,6 +360,10 @@ public final class ApplyPlanner {
                     if (each.code().equals(WarningCode.REFERENCE_STALE.word())) warnings.add(each);
                 }
                 notes.addAll(ApiValues.orEmpty(response.notes()));
+                if (response.kept() != null)
+                    response.kept().forEach((path, keys) -> kept.put(toCoordinate(path), keys));
+                onlyRecorded.addAll(ApiValues.orEmpty(response.onlyRecorded()));
+                stoppedFiles.addAll(ApiValues.orEmpty(response.stopped()));
                 Iterator<FileDrift> drifts = response.files().iterator();
                 for (DesiredFile each : part) {
                     FileDrift drift = drifts.next();

@@ -30,7 +30,7 @@ public record CommitOrder(GitCheckout checkout, Map<String, String> environment,
         static final Result NONE = new Result(null, false);
     }
 
-    /** Compares the commit with the last one. Fails with {@code FAILED_PRECONDITION} if it is older, unless that is allowed. */
+    /** Compares the commit with the last one. Fails with {@code FAILED_PRECONDITION} if it is older or lacks that one, unless that is allowed. */
     Result check(@Nullable AppliedCommit last, Consumer<CodedWarning> warnings) throws IOException {
         GitHistory history = checkout.history().orElse(null);
         checkout.warning().ifPresent(warnings);
@@ -43,8 +43,14 @@ public record CommitOrder(GitCheckout checkout, Map<String, String> environment,
             String newest = ancestry.findNewestOf(last.branch(), environment).orElse("");
             if (newest.equals(commit.id())) return new Result(commit, false);
             if (ancestry.precedes(last) || isLeftBehind(commit, last, newest)) {
-                warnings.accept(WarningCode.COMMIT_OLDER.with(requireOlderAllowed(commit, last)));
+                warnings.accept(WarningCode.COMMIT_OLDER.with(
+                        requireAllowed(name(commit) + " is older than", last, "Apply the newest commit")));
                 return new Result(null, true);
+            }
+            if (!ancestry.isShallow()) {
+                warnings.accept(WarningCode.COMMIT_OLDER.with(
+                        requireAllowed("the history of " + name(commit) + " lacks", last, "Merge that commit")));
+                return new Result(commit, false);
             }
             warnings.accept(describeUnknownOrder(name(commit), last, " Use a full clone of the current branch."));
             return new Result(commit, false);
@@ -67,12 +73,11 @@ public record CommitOrder(GitCheckout checkout, Map<String, String> environment,
         return "commit " + commit.id().substring(0, ID_LENGTH);
     }
 
-    private String requireOlderAllowed(AppliedCommit commit, AppliedCommit last) {
-        String finding = name(commit) + " is older than " + name(last) + ", which was applied before";
+    private String requireAllowed(String relation, AppliedCommit last, String advice) {
+        String finding = relation + " " + name(last) + ", which was applied before";
         if (allowOlder) return finding + ".";
         throw new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
-                "Nothing was applied: " + finding
-                        + ". Apply the newest commit, or add --allow-older to undo the later ones.");
+                "Nothing was applied: " + finding + ". " + advice + ", or add --allow-older to undo the later ones.");
     }
 }

@@ -1,6 +1,8 @@
 package dev.attune.cli.apply;
 
 import dev.attune.api.ApiValues;
+import dev.attune.api.apply.DesiredFile;
+import dev.attune.api.apply.DriftRequest;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceUpdate;
@@ -9,6 +11,7 @@ import dev.attune.cli.api.KeyStatusReport;
 import dev.attune.cli.output.Progress;
 import dev.attune.cli.output.Terminal;
 import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -91,6 +94,14 @@ public final class PlanExecutor {
                     e);
         }
         if (changes.isEmpty()) source.recordCommit(plan.commit());
+        for (List<DesiredFile> files :
+                ReleaseOrder.split(plan.ownership().recorded(), DriftRequest.FILES_PER_REQUEST, PlannedFile::sizeOf))
+            try {
+                source.submit(new SourceChangeRequest(from, message, false, false, files));
+            } catch (AttuneException e) {
+                // Somebody has just edited one of the files. The next run records them.
+                if (e.code() != ErrorCode.CONFLICT) throw e;
+            }
         new KeyStatusReport(source.client())
                 .describeChange(source.environment(), delivered, plan.files().size())
                 .forEach(terminal::say);
@@ -98,7 +109,7 @@ public final class PlanExecutor {
     }
 
     private List<String> updateSource(ApplyPlan plan, List<SourceChange> changes) {
-        SourceUpdate before = plan.ownership();
+        SourceUpdate before = plan.ownership().update();
         List<String> forget = new ArrayList<>(before.forget());
         List<String> keep = new ArrayList<>();
         for (int i = 0; i < changes.size(); i++) {

@@ -51,6 +51,7 @@ import dev.attune.cli.command.transfer.ApplyCommand;
 import dev.attune.cli.command.transfer.CatalogCommands;
 import dev.attune.cli.command.transfer.CommitCommand;
 import dev.attune.cli.command.transfer.ExportCommand;
+import dev.attune.cli.command.transfer.PullCommand;
 import dev.attune.cli.command.transfer.ValidateCommand;
 import dev.attune.cli.command.tuning.SignalCommands;
 import dev.attune.cli.command.tuning.TuneCommands;
@@ -264,6 +265,7 @@ public final class CommandTree {
                 .addSubcommand("settings", SettingsCommands.createForEnvironment());
         return CatalogCommands.addEnvironmentCommands(group)
                 .addSubcommand("export", new ExportCommand())
+                .addSubcommand("pull", new PullCommand())
                 .addSubcommand("commit", new CommitCommand())
                 .addSubcommand("prune", new PruneCommand());
     }

@@ -139,13 +139,12 @@ final class AttuneExport implements SourceSystem.Reader {
                 + system.toLowerCase(Locale.ROOT) + ")");
     }
 
-    /** Returns the settings of every file. A file without an entry gets the defaults. */
+    /** Returns the settings of every file. A file without an entry keeps its own, unless it has had one. */
     private static Map<String, DesiredSettings> readSettings(
             List<FolderManifest.Entry> entries, @Nullable String application, EnvironmentBuilder builder) {
         Map<String, DesiredSettings> settings = new HashMap<>();
         for (Coordinate each : builder.build().files().keySet())
-            settings.put(
-                    ImportedEnvironment.settingsKey(each), new DesiredSettings(false, "", List.of(), "", null, null));
+            settings.put(ImportedEnvironment.settingsKey(each), DesiredSettings.UNCHANGED);
         Set<String> seen = new HashSet<>();
         for (FolderManifest.Entry each : entries) {
             String key = builder.named(application == null ? orEmpty(each.application()) : application) + "/"

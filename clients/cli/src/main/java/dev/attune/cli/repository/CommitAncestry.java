@@ -58,6 +58,11 @@ public final class CommitAncestry implements AutoCloseable {
         return !repository.isBare() && name.startsWith(Constants.R_HEADS) ? name : "";
     }
 
+    /** Returns whether the clone lacks a part of the history. */
+    public boolean isShallow() throws IOException {
+        return !repository.getObjectDatabase().getShallowCommits().isEmpty();
+    }
+
     /** Returns whether the commit is known to be an ancestor of another one. */
     public boolean precedes(AppliedCommit other) throws IOException {
         if (other.ancestors().contains(head.getName())) return true;

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param deleteSecrets the keys of the secrets that the content may lack; null for none
  * @param undoEmergency the keys whose emergency release the content may undo; null for none
  * @param omitSecrets whether to leave out the values of another environment's secrets
+ * @param selfHeal whether the content overwrites manual edits of keys that the source has not changed
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DesiredFile(
@@ -24,7 +25,8 @@ public record DesiredFile(
         @Nullable DesiredSettings settings,
         @Nullable List<String> deleteSecrets,
         @Nullable List<String> undoEmergency,
-        @Nullable Boolean omitSecrets) {
+        @Nullable Boolean omitSecrets,
+        @Nullable Boolean selfHeal) {
     /** Creates a file that deletes no secret. */
     public DesiredFile(
             String path,
@@ -32,12 +34,13 @@ public record DesiredFile(
             @Nullable String base64,
             @Nullable Long base,
             @Nullable DesiredSettings settings) {
-        this(path, origin, base64, base, settings, null, null, null);
+        this(path, origin, base64, base, settings, null, null, null, null);
     }
 
     /** Returns a copy with another base and other settings. */
     public DesiredFile with(@Nullable Long release, @Nullable DesiredSettings wanted) {
-        return new DesiredFile(path, origin, base64, release, wanted, deleteSecrets, undoEmergency, omitSecrets);
+        return new DesiredFile(
+                path, origin, base64, release, wanted, deleteSecrets, undoEmergency, omitSecrets, selfHeal);
     }
 
     public DesiredFile {

@@ -14,8 +14,11 @@ public record DesiredSettings(
         @Nullable String schema,
         @Nullable String format,
         @Nullable List<String> environmentKeys) {
-    /** Keeps every stored value. */
+    /** Keeps every stored value, unless the source has given the file settings before. */
     public static final DesiredSettings UNCHANGED = new DesiredSettings(null, null, null, null, null, null);
+
+    /** The settings of a file that is listed without any. */
+    public static final DesiredSettings DEFAULTS = new DesiredSettings(false, "", List.of(), "", null, null);
 
     public DesiredSettings asPublic() {
         return new DesiredSettings(true, owner, tags, schema, format, environmentKeys);

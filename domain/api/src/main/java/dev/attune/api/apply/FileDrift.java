@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The difference between a desired file and the current release.
  *
  * @param base the current release; 0 for none
+ * @param settingsChanged whether the file must be submitted even if its content stays
  * @param source the source that manages the file; empty for none
  * @param before the current content with masked secrets; null if it is unchanged, binary or too large for the response
  * @param after the desired content, likewise

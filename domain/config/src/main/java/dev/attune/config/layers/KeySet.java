@@ -23,6 +23,7 @@ public final class KeySet {
 
     private static final int NAMED_MAX = 5;
     private static final int NAME_LENGTH_MAX = 200;
+    private static final String PROFILE_START = " (profile ";
     private static final Pattern FLAG_FIELD = Pattern.compile(
             "(?s)^(flags[.\\[].+?)\\.(?:state|variants|defaultVariant|targeting|metadata)(?:[.\\[].*)?$");
 
@@ -50,6 +51,17 @@ public final class KeySet {
     /** Returns these keys of the document for all profiles. */
     public static KeySet ofNames(Collection<String> names) {
         return new KeySet(names.stream().map(each -> new ScopedKey("", each)));
+    }
+
+    /** Returns the keys of these values, which are named {@code KEY} or {@code KEY (profile SCOPE)}. */
+    public static KeySet ofValues(Collection<String> names) {
+        return new KeySet(names.stream().map(each -> {
+            int at = each.endsWith(")") ? each.indexOf(PROFILE_START) : -1;
+            return at < 0
+                    ? new ScopedKey("", each)
+                    : new ScopedKey(
+                            each.substring(at + PROFILE_START.length(), each.length() - 1), each.substring(0, at));
+        }));
     }
 
     public boolean isEmpty() {
@@ -89,6 +101,24 @@ public final class KeySet {
         return new KeySet(keys.stream().filter(each -> !other.contains(each)));
     }
 
+    /** Returns those keys whose {@link #names} are among these. */
+    public KeySet retainNames(Collection<String> names) {
+        Set<String> wanted = Set.copyOf(names);
+        return new KeySet(keys.stream().filter(each -> wanted.contains(toName(each))));
+    }
+
+    /** Works like {@link #without}, and also removes the other fields of those keys' flags. */
+    public KeySet withoutFlags(KeySet other) {
+        KeySet flags = other.toFlags();
+        return new KeySet(keys.stream().filter(each -> !flags.contains(toFlag(each))));
+    }
+
+    /** Returns this set without the keys that are named, or have an element that is. A name without a profile stands for all profiles. */
+    public KeySet withoutNames(Collection<String> names) {
+        KeySet named = ofNames(names);
+        return new KeySet(keys.stream().filter(each -> !named.contains(each.key()) && !named.contains(toName(each))));
+    }
+
     /** Returns this set with those keys of a content that are above or below one of its own. Most formats cannot have both. */
     public KeySet withRelatives(Document content) {
         Set<ScopedKey> parents = keys.stream().flatMap(ScopedKey::listParents).collect(Collectors.toSet());
@@ -107,16 +137,20 @@ public final class KeySet {
 
     /** Returns the flags that these keys of a flag file belong to. The fields of a flag decide its value together. */
     public KeySet toFlags() {
-        return new KeySet(keys.stream()
-                .map(each -> new ScopedKey(
-                        each.profile(), FLAG_FIELD.matcher(each.key()).replaceFirst("$1"))));
+        return new KeySet(keys.stream().map(KeySet::toFlag));
+    }
+
+    private static ScopedKey toFlag(ScopedKey key) {
+        return new ScopedKey(key.profile(), FLAG_FIELD.matcher(key.key()).replaceFirst("$1"));
     }
 
     /** Returns each key as {@code KEY} or {@code PROFILE:KEY}. The name of the whole file is empty. */
     public List<String> names() {
-        return keys.stream()
-                .map(each -> each.profile().isEmpty() ? each.key() : each.profile() + ":" + each.key())
-                .toList();
+        return keys.stream().map(KeySet::toName).toList();
+    }
+
+    private static String toName(ScopedKey key) {
+        return key.profile().isEmpty() ? key.key() : key.profile() + ":" + key.key();
     }
 
     public void write(Encoder out) {

@@ -1,5 +1,6 @@
 package dev.attune.services.files;
 
+import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.release.FileKeys;
@@ -65,6 +66,16 @@ public final class DeclaredValues {
                 .filter(pointer -> !pointer.isDeleted())
                 .flatMap(pointer -> view.get(FileKeys.release(file, pointer.stable())))
                 .map(stored -> StoredRelease.decode(stored).tuned());
+    }
+
+    /** Returns the content of a release with the declared values in place of the tuned ones. */
+    public Document parseDeclared(Coordinate file, StoredRelease stored, ReadLevel level) {
+        return readTuned(file, level, tuning -> tuning.parseDeclared(stored))
+                .orElseGet(() -> Document.storedOrBinary(
+                        file.file(),
+                        stored.formatOf(file.file()),
+                        stored.release().text(),
+                        NodeLimits.parsing()));
     }
 
     /** Returns the keys whose tuned values a deployed content would declare. */

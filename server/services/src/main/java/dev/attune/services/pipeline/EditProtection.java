@@ -101,6 +101,22 @@ public final class EditProtection {
         return names;
     }
 
+    /**
+     * Returns the keys in which a source repeats a stopped edit, and the emergency values that it may undo. Their current values are no manual edits
+     * that stay. The name of the file stands for all its keys.
+     */
+    public List<String> listDisputed(Candidate source, List<String> overrides) {
+        List<String> names = new ArrayList<>(edits.find(source)
+                .retain(each -> each.known() && each.stop().kind() != StoppedWrite.Kind.EMERGENCY)
+                .listNames());
+        if (!overrides.isEmpty())
+            listCurrentValues(source.file).stream()
+                    .map(EmergencyValues.Entry::key)
+                    .filter(key -> overrides.contains("*") || overrides.contains(key))
+                    .forEach(names::add);
+        return names;
+    }
+
     /** Returns whether the effect of the checked writes counts as intended. */
     public boolean isIntended() {
         return intent == Intent.DECLARED;

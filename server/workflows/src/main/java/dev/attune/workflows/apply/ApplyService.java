@@ -28,6 +28,8 @@ import dev.attune.api.warnings.CodedWarning;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.record.Records;
+import dev.attune.config.release.FileKeys;
+import dev.attune.config.release.Pointer;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.http.RequestWarnings;
@@ -58,6 +60,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -158,43 +161,46 @@ public final class ApplyService {
         preparer.findObsoleteRollouts(request.files());
         List<CodedWarning> warnings = new ArrayList<>();
         List<String> notes = new ArrayList<>();
-        List<FileDrift> files = request.files().stream()
-                .map(desired -> {
-                    Coordinate file = source.file(desired.path());
-                    return compareFile(preparer, file, desired, diffBytes, warnings, notes)
-                            .withRollouts(preparer.describeRollouts(file));
-                })
-                .toList();
-        warnings.addAll(RequestWarnings.drain());
-        return new DriftResponse(files, ApiValues.emptyToNull(warnings), ApiValues.emptyToNull(notes));
-    }
-
-    private FileDrift compareFile(
-            FilePreparer preparer,
-            Coordinate address,
-            DesiredFile desired,
-            AtomicLong diffBytes,
-            List<CodedWarning> warnings,
-            List<String> notes) {
-        try {
-            PreparedFile file = preparer.prepare(desired);
-            notes.addAll(ManualEdits.find(store, file).notes());
-            if (!file.needsRelease())
-                file = preparer.findObsolete(address).stream()
-                        .findFirst()
-                        .map(file::asRevertOf)
-                        .orElse(file);
-            boolean withContents = file.needsRelease()
-                    && diffBytes.addAndGet((long) file.current().size()
-                                    + file.content().size())
-                            <= DIFF_BYTES_MAX;
-            return file.toDrift(withContents, each -> warnings.add(each.about(desired.path())));
-
-        } catch (RuntimeException failure) {
-            String problem = FilePreparer.describeRefusal(address, failure);
-            return new FileDrift(
-                    desired.path(), DriftState.REFUSED.name(), 0, false, "", null, null, problem, null, null);
+        List<FileDrift> files = new ArrayList<>();
+        Map<String, List<String>> kept = new LinkedHashMap<>();
+        List<String> onlyRecorded = new ArrayList<>();
+        List<String> stopped = new ArrayList<>();
+        for (DesiredFile desired : request.files()) {
+            String path = desired.path();
+            Coordinate address = source.file(path);
+            FileDrift drift;
+            try {
+                PreparedFile file = preparer.prepare(desired);
+                notes.addAll(ManualEdits.describeKept(store, file));
+                notes.addAll(ManualEdits.describeOverwritten(store, file));
+                if (!file.managed().listKept().isEmpty())
+                    kept.put(path, file.managed().listKept());
+                if (!file.needsRelease())
+                    file = preparer.findObsolete(address).stream()
+                            .findFirst()
+                            .map(file::asRevertOf)
+                            .orElse(file);
+                if (file.isOnlyRecorded()) onlyRecorded.add(path);
+                boolean withContents = file.needsRelease()
+                        && diffBytes.addAndGet((long) file.current().size()
+                                        + file.content().size())
+                                <= DIFF_BYTES_MAX;
+                drift = file.toDrift(withContents, each -> warnings.add(each.about(path)));
+            } catch (RuntimeException failure) {
+                String problem = FilePreparer.describeRefusal(address, failure);
+                drift = new FileDrift(path, DriftState.REFUSED.name(), 0, false, "", null, null, problem, null, null);
+                if (preparer.isStopped(address)) stopped.add(path);
+            }
+            files.add(drift.withRollouts(preparer.describeRollouts(address)));
         }
+        warnings.addAll(RequestWarnings.drain());
+        return new DriftResponse(
+                files,
+                ApiValues.emptyToNull(warnings),
+                ApiValues.emptyToNull(notes),
+                kept.isEmpty() ? null : kept,
+                ApiValues.emptyToNull(onlyRecorded),
+                ApiValues.emptyToNull(stopped));
     }
 
     /** Stops a rollout of the source, and waits a few seconds for its end. Idempotent. */
@@ -315,12 +321,13 @@ public final class ApplyService {
         Delivered<SourceChange> submitted = files.isEmpty()
                 ? Delivered.atOnce(new SourceChange("", ChangeState.RELEASED.name(), "", false))
                 : changes.submit(caller, source, request, files, rules.approvals() > 0, preparer.isIntended());
+        List<Operation> records = new ArrayList<>();
         for (PreparedFile each : prepared) {
             if (!each.defersSettings(rules, releasesContent)) each.storeSettings(settings, caller, rules);
             preparer.endProtection(each);
-            if (each.changesOnlyCiphers())
-                write(each.planOwnership(source, caller, null).stream().toList());
+            if (each.outdatesRecord()) each.planOwnership(source, caller, "").ifPresent(records::add);
         }
+        write(records);
         return submitted;
     }
 
@@ -373,9 +380,23 @@ public final class ApplyService {
                             stored.secrets(),
                             stored.ciphers(),
                             stored.values(),
-                            null)
+                            Objects.requireNonNullElseGet(stored.submission(), () -> findSubmission(file, found)),
+                            stored.listed())
                     .put(file));
         return stored.source().equals(source.name()) ? List.of(Operation.Delete.of(ManagedFile.key(file))) : List.of();
+    }
+
+    /** Returns the base of an adopted file whose record names none. Its content may have manual edits that the source lacks. */
+    private ManagedFile.Submission findSubmission(Coordinate file, Optional<KeyValue> record) {
+        long current = store.one(FileKeys.pointer(file), ReadLevel.STALE)
+                .map(stored -> Pointer.decode(stored).stable())
+                .orElse(0L);
+        return ManagedFile.Submission.none(record.flatMap(stored -> SourceBase.read(store, file, current)
+                        .map(release -> SourceBase.find(store, file, stored, release)
+                                .release()
+                                .release()
+                                .number()))
+                .orElse(current));
     }
 
     private void write(List<Operation> operations) {

@@ -9,12 +9,14 @@ import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
+import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.edit.CredentialRule;
 import dev.attune.config.edit.NamedValue;
 import dev.attune.config.edit.SecretComparison;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.RolloutLock;
@@ -47,6 +49,7 @@ import dev.attune.store.StagedTxn;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,6 +78,7 @@ final class FilePreparer {
     private final SourceRollouts rollouts;
     // The rollouts that deliver the values of each prepared file.
     private final Map<Coordinate, Set<Long>> continuing = new HashMap<>();
+    private final Set<Coordinate> stopped = new HashSet<>();
     private long currentBytes;
     // Settings, fingerprints of secrets, and what encryption adds to the contents.
     private long addedBytes;
@@ -113,6 +117,11 @@ final class FilePreparer {
     /** Returns whether the effect of the prepared files counts as intended. */
     boolean isIntended() {
         return protection.isIntended();
+    }
+
+    /** Returns whether a file was refused because of a stopped edit or an emergency value. */
+    boolean isStopped(Coordinate file) {
+        return stopped.contains(file);
     }
 
     SourceRollouts rollouts() {
@@ -181,7 +190,10 @@ final class FilePreparer {
         Stored stored = read(source.file(desired.path()));
         if (desired.base() != null && desired.base() != stored.base())
             throw new AttuneException(ErrorCode.CONFLICT, stored.file + " was modified after the plan was made.");
-        PreparedFile prepared = compare(desired, stored);
+        // A source that has taken a file out of its list of settings resets them.
+        boolean unlisted = stored.managed.listed() && DesiredSettings.UNCHANGED.equals(desired.settings());
+        PreparedFile prepared =
+                compare(unlisted ? desired.with(desired.base(), DesiredSettings.DEFAULTS) : desired, stored);
         if (prepared.state() == DriftState.SAME && desired.origin() != null)
             stored.current.ifPresent(release -> StaleReferences.check(reads, level, stored.file, release));
         return prepared;
@@ -201,12 +213,16 @@ final class FilePreparer {
         FileSettings settings = Optional.ofNullable(found.get(1))
                 .map(each -> FileSettings.decode(each.value()))
                 .orElse(FileSettings.NONE);
+        Optional<StoredRelease> current =
+                readRelease(file, pointer.map(Pointer::stable).orElse(0L));
+        KeyValue record = found.get(2);
         return new Stored(
                 file,
                 pointer.map(Pointer::locks).orElse(List.of()),
-                readRelease(file, pointer.map(Pointer::stable).orElse(0L)),
+                current,
                 settings,
-                ManagedFile.decode(found.get(2)));
+                ManagedFile.decode(record),
+                record == null || current.isEmpty() ? null : SourceBase.find(reads, file, record, current.get()));
     }
 
     /** Prepares a file that the caller retains. Fails with {@code TOO_LARGE} once the replaced contents take too much memory. */
@@ -236,7 +252,8 @@ final class FilePreparer {
             List<RolloutLock> locks,
             Optional<StoredRelease> current,
             FileSettings settings,
-            ManagedFile managed) {
+            ManagedFile managed,
+            @Nullable SourceBase applied) {
         long base() {
             return current.map(each -> each.release().number()).orElse(0L);
         }
@@ -247,11 +264,12 @@ final class FilePreparer {
     }
 
     /**
-     * A desired content as the server would store it, with encrypted secrets and tuned values.
+     * A desired content as the server would store it, with encrypted secrets, manual edits and tuned values.
      *
-     * @param encrypted the content without the tuned values; null if the source has exactly the current content
+     * @param merged the content without the tuned values; null if the source has exactly the current content
      */
-    private record Resolved(Bytes content, @Nullable Document encrypted, SecretTransfer transfer) {}
+    private record Resolved(
+            Bytes content, @Nullable Document merged, SecretTransfer transfer, @Nullable SourceMerge merge) {}
 
     private Resolved resolve(DesiredFile desired, Stored stored, Format format, SecretMatcher matcher) {
         Coordinate file = stored.file;
@@ -260,28 +278,91 @@ final class FilePreparer {
                 : matcher.replaceCiphers(format, decode(desired), stored.current);
         Bytes current = toText(stored.current);
         SecretTransfer transfer = new SecretTransfer(given, Map.of(), List.of());
-        if (stored.hasFormat(format) && given.equals(current)) return new Resolved(given, null, transfer);
+        SourceBase base = stored.hasFormat(format) ? stored.applied : null;
+        if (stored.hasFormat(format) && given.equals(current)) {
+            if (base == null
+                    || isOnlyValidated(desired)
+                    || (base.release().release().number() == stored.base()
+                            && base.values().isEmpty()
+                            && base.planned() == 0)) return new Resolved(given, null, transfer, null);
+            Document same = Document.storedOrBinary(file.file(), format, given, NodeLimits.parsing());
+            SourceMerge merge = new SourceMerge(matcher, same);
+            compareWithBase(merge, file, base, same);
+            return new Resolved(given, null, transfer, merge);
+        }
         if (!from.equals(file.environment()))
             transfer = SecretTransfer.plan(
                     secrets, file, format, given, current, secret -> !Boolean.TRUE.equals(desired.omitSecrets()));
         // A repeated run must recognize the empty secrets of its waiting change.
         transfer.unset().values().forEach(matcher::addSupplied);
         Document encrypted = encrypt(file, format, transfer.content(), matcher);
-        Bytes declared = matcher.reuse(encrypted.bytes(), current);
-        if (!isOnlyValidated(desired))
-            declared = matcher.keepChanged(
-                    format, declared, stored.current, () -> ManualEdits.findApplied(reads, file, stored.base()));
-        addedBytes += matcher.ofSource().values().values().stream()
-                .mapToLong(each -> each.encrypted().length())
-                .sum();
-        addedBytes += 2L * Math.max(0, declared.size() - given.size());
-        return new Resolved(
-                stored.hasFormat(format) ? keepServerValues(desired, stored, declared) : declared, encrypted, transfer);
+        Bytes reused = matcher.reuse(encrypted.bytes(), current);
+        Document declared = reused.equals(encrypted.bytes()) ? encrypted : encrypted.withContent(reused);
+        addedBytes += 3L * Math.max(0, reused.size() - given.size());
+        if (isOnlyValidated(desired))
+            return new Resolved(
+                    stored.hasFormat(format) ? tuning.preview(file, reused, level) : reused, declared, transfer, null);
+        SourceMerge merge = new SourceMerge(matcher, declared);
+        if (!stored.hasFormat(format)) return new Resolved(reused, declared, transfer, merge);
+        Document merged = declared;
+        if (base != null) {
+            Document present = tuning.parseDeclared(file, stored.current.orElseThrow(), level);
+            compareWithBase(merge, file, base, present);
+            merged = merge.merge(
+                    tuning.parseDeclared(file, base.release(), level),
+                    present,
+                    keys -> selectManual(keys, desired, stored, declared, matcher),
+                    Boolean.TRUE.equals(desired.selfHeal()));
+        }
+        Bytes tuned = tuning.preview(file, merged.bytes(), level);
+        Bytes pinned = pins.keep(file, current, tuned);
+        if (!pinned.equals(tuned)) merge.postpone(merged.withContent(tuned), merged.withContent(pinned));
+        return new Resolved(pinned, merged, transfer, merge);
     }
 
-    private Bytes keepServerValues(DesiredFile desired, Stored stored, Bytes content) {
-        Bytes tuned = tuning.preview(stored.file, content, level);
-        return isOnlyValidated(desired) ? tuned : pins.keep(stored.file, toText(stored.current), tuned);
+    private void compareWithBase(SourceMerge merge, Coordinate file, SourceBase base, Document current) {
+        Map<String, String> values = listValues(file, base.release());
+        Map<String, ManagedFile.Value> recorded = new HashMap<>(base.values());
+        // What others wrote while the source's change was waiting or rolling out is in its release, but not in the
+        // source.
+        readRelease(file, base.planned())
+                .ifPresent(planned ->
+                        copyDifferences(file, base.release().release().parent(), planned, values));
+        for (StoredRelease each : base.delivered())
+            copyDifferences(file, each.release().parent(), each, values).forEach(recorded::remove);
+        merge.compare(values, recorded, current);
+    }
+
+    /** Copies the values in which a release differs from another one, and returns their names. */
+    private List<String> copyDifferences(
+            Coordinate file, long other, StoredRelease release, Map<String, String> target) {
+        Map<String, String> values = listValues(file, release);
+        List<String> names = readRelease(file, other).stream()
+                .flatMap(each -> KeyDiff.between(listValues(file, each), values).stream())
+                .map(KeyDiff.Entry::key)
+                .toList();
+        names.forEach(name -> target.compute(name, (key, value) -> values.get(key)));
+        return names;
+    }
+
+    private Map<String, String> listValues(Coordinate file, StoredRelease release) {
+        return SourceMerge.listValues(tuning.parseDeclared(file, release, level));
+    }
+
+    /** Returns those of the edited keys that are no matter of the source itself: of its rollouts, its stopped edits, or its options. */
+    private KeySet selectManual(
+            KeySet edited, DesiredFile desired, Stored stored, Document given, SecretMatcher matcher) {
+        if (edited.isEmpty()) return edited;
+        KeySet keys = edited;
+        for (FileRollout each : rollouts.find(stored.file))
+            if (rollouts.isOwn(each.number())
+                    && (keys.isWholeFile() || !each.findKeys().isWholeFile())) keys = keys.without(each.findKeys());
+        List<String> names = protection.listDisputed(
+                new EditProtection.Candidate(
+                        stored.file, given.format(), toText(stored.current), given.bytes(), matcher.toAliases()),
+                ApiValues.orEmpty(desired.undoEmergency()));
+        if (names.contains(stored.file.file()) || (keys.isWholeFile() && !names.isEmpty())) return KeySet.NONE;
+        return keys.withoutNames(names).withoutNames(ApiValues.orEmpty(desired.deleteSecrets()));
     }
 
     /** Returns the keys whose tuned values a file declares, except those that a rollout is about to declare. */
@@ -319,6 +400,15 @@ final class FilePreparer {
         currentBytes += current.size();
         long base = stored.base();
         SecretMatcher matcher = new SecretMatcher(secrets, file, caller, stored.managed);
+        Resolved resolved = desired.base64() == null ? null : resolve(desired, stored, format, matcher);
+        ManagedState managed = new ManagedState(
+                stored.managed,
+                stored.applied,
+                resolved == null ? null : resolved.merge,
+                rollouts.listOwnChanges(file),
+                isListed(desired)
+                        || (stored.managed.listed()
+                                && (desired.settings() == null || !settings.equals(stored.settings))));
         BiFunction<DriftState, Bytes, PreparedFile> result = (state, content) -> new PreparedFile(
                 desired,
                 file,
@@ -328,11 +418,11 @@ final class FilePreparer {
                 current,
                 settings,
                 stored.settings,
-                stored.managed.source(),
+                managed,
                 matcher,
                 PreparedFile.Effects.NONE,
                 listAdopted(desired, file));
-        if (desired.base64() == null) {
+        if (resolved == null) {
             if (subtractRollouts(stored, format, null, matcher).isEmpty()
                     || stored.locks.stream().anyMatch(each -> each.release() == 0))
                 return result.apply(DriftState.RELEASING, Bytes.EMPTY);
@@ -340,7 +430,6 @@ final class FilePreparer {
             PreparedFile deletion = result.apply(DriftState.DELETED, Bytes.EMPTY);
             return deletion.with(findEffectsOfDeletion(deletion, format));
         }
-        Resolved resolved = resolve(desired, stored, format, matcher);
         Bytes rest = subtractRollouts(stored, format, resolved.content, matcher).orElse(null);
         if (!listAdopted(desired, file).isEmpty()) {
             if (rest == null) rest = current;
@@ -353,9 +442,10 @@ final class FilePreparer {
                             .with(PreparedFile.Effects.of(List.of(), resolved.transfer))
                     : result.apply(DriftState.SAME, current);
         }
-        Document encrypted = resolved.encrypted;
-        if (encrypted != null)
-            stored.current.ifPresent(release -> requireSecretsKept(desired, stored, release, encrypted));
+        Document merged = resolved.merged;
+        if (merged != null && resolved.merge != null && !rest.equals(resolved.content))
+            resolved.merge.postpone(merged.withContent(resolved.content), merged.withContent(rest));
+        if (merged != null) stored.current.ifPresent(release -> requireSecretsKept(desired, stored, release, merged));
         PreparedFile changed = result.apply(
                 base == 0 ? DriftState.NEW : DriftState.CHANGED, isOnlyValidated(desired) ? resolved.content : rest);
         return changed.with(findEffects(changed, format, resolved.transfer));
@@ -383,10 +473,15 @@ final class FilePreparer {
     private List<CodedWarning> checkProtection(PreparedFile file, Format format) {
         Bytes current = file.base() == 0 ? null : file.current();
         Bytes next = file.state() == DriftState.DELETED ? null : file.content();
-        return protection.check(
-                new EditProtection.Candidate(
-                        file.file(), format, current, next, file.secrets().toAliases(), file.declares()),
-                ApiValues.orEmpty(file.desired().undoEmergency()));
+        try {
+            return protection.check(
+                    new EditProtection.Candidate(
+                            file.file(), format, current, next, file.secrets().toAliases(), file.declares()),
+                    ApiValues.orEmpty(file.desired().undoEmergency()));
+        } catch (AttuneException e) {
+            if (e.code() == ErrorCode.FAILED_PRECONDITION) stopped.add(file.file());
+            throw e;
+        }
     }
 
     private static Bytes toText(Optional<StoredRelease> release) {
@@ -398,7 +493,9 @@ final class FilePreparer {
         protection.forgetStopped(file.file(), file.desired().base64() == null);
         if (file.desired().origin() != null)
             protection.settleEmergencies(
-                    file.file(), file.settings().formatOf(file.file().file()), file.content());
+                    file.file(),
+                    file.settings().formatOf(file.file().file()),
+                    file.managed().listKept().isEmpty() ? file.content() : decode(file.desired()));
     }
 
     /** Returns the desired content; empty for a deletion. */
@@ -453,6 +550,13 @@ final class FilePreparer {
     private Optional<StoredRelease> readRelease(Coordinate file, long number) {
         if (number == 0) return Optional.empty();
         return reads.one(FileKeys.release(file, number), level).map(StoredRelease::decode);
+    }
+
+    private static boolean isListed(DesiredFile desired) {
+        DesiredSettings settings = desired.settings();
+        return settings != null
+                && !settings.equals(DesiredSettings.UNCHANGED)
+                && !settings.equals(DesiredSettings.DEFAULTS);
     }
 
     static FileSettings merge(FileSettings stored, @Nullable DesiredSettings desired) {

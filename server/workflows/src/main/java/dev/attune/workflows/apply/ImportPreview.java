@@ -80,7 +80,15 @@ final class ImportPreview {
                         new KeyPatterns(ApiValues.orEmpty(entry.environmentKeys())));
         DesiredSettings settings = entry.format() == null ? null : DesiredSettings.UNCHANGED.withFormat(entry.format());
         return new DesiredFile(
-                stored.desired().path(), null, encode(content), null, settings, null, null, request.omitSecrets());
+                stored.desired().path(),
+                null,
+                encode(content),
+                null,
+                settings,
+                null,
+                null,
+                request.omitSecrets(),
+                null);
     }
 
     /** Returns the content in which the environment-specific keys are as the target has them. */

@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param author who applied the file last
  * @param secrets the fingerprints of the ciphertexts whose plaintext that author supplied
  * @param ciphers the fingerprints of the source's {@link ForeignCiphers}; null for none
- * @param values the values that the source has for secrets, which that author supplied; null for none
+ * @param values the {@link SourceBase#values} once the submission is released; null for none
  * @param submission null if the source had the current content when this record was written
+ * @param listed whether the source has given the file settings, which it resets when it no longer lists the file
  */
 record ManagedFile(
         String source,
@@ -30,19 +31,46 @@ record ManagedFile(
         String author,
         List<String> secrets,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> ciphers,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable Map<String, SourceSecrets.Value> values,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Submission submission) {
-    static final ManagedFile NONE = new ManagedFile("", "", "", List.of(), null, null, null);
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable Map<String, Value> values,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Submission submission,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean listed) {
+    static final ManagedFile NONE = new ManagedFile("", "", "", List.of(), null, null, null, false);
 
     private static final String FOLDER = "apply/file/";
     private static final int ORIGIN_LENGTH_MAX = 1_024;
 
     /**
-     * The source's newest change of the file, which may never be released. It tells the source's releases from {@link ManualEdits}.
+     * The source's newest change of the file, which may never be released, and the {@link SourceBase} until it is.
      *
-     * @param applied the source's last release before that change; 0 for none
+     * @param change empty if the source had nothing to release
+     * @param applied the release of that base; 0 for none
+     * @param before its values; null if they are those of the record
+     * @param plannedBefore its {@link SourceBase#planned}
+     * @param planned the release on which the change is based
+     * @param earlier the source's other changes that may be released after that base; null for none
      */
-    record Submission(String change, long applied) {}
+    record Submission(
+            String change,
+            long applied,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, Value> before,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long plannedBefore,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long planned,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> earlier) {
+        /** Makes a release the base, with the values of the record. */
+        static Submission none(long release) {
+            return new Submission("", release, null, 0, 0, null);
+        }
+    }
+
+    /**
+     * What a source has for one key. Both forms are encrypted, because a hash would let the reader of a backup try guesses.
+     *
+     * @param encrypted a value with secrets that the source supplied; empty for any other
+     * @param digest the digest of any other value, or of its absence
+     * @param author who supplied the secrets; null for the author of the record
+     */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Value(String encrypted, @Nullable String digest, @Nullable String author) {}
 
     ManagedFile {
         if (origin.length() > ORIGIN_LENGTH_MAX)

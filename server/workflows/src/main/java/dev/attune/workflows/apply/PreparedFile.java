@@ -32,10 +32,10 @@ import dev.attune.services.settings.SettingsService;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A desired file with encrypted secrets, together with what is stored.
@@ -57,7 +57,7 @@ record PreparedFile(
         Bytes current,
         FileSettings settings,
         FileSettings storedSettings,
-        String source,
+        ManagedState managed,
         SecretMatcher secrets,
         Effects effects,
         List<String> declares) {
@@ -85,7 +85,7 @@ record PreparedFile(
                 current,
                 settings,
                 storedSettings,
-                source,
+                managed,
                 secrets,
                 found,
                 declares);
@@ -103,29 +103,71 @@ record PreparedFile(
                 rollout.text(),
                 settings,
                 storedSettings,
-                source,
+                managed,
                 secrets,
                 effects,
                 declares);
     }
 
-    /** Returns the write that lets a source manage the file; empty for a deletion. */
-    Optional<Operation> planOwnership(SourceRef owner, Principal author, ManagedFile.@Nullable Submission submission) {
-        return Optional.ofNullable(desired.origin()).map(origin -> new ManagedFile(
+    /** Returns the source that manages the file; empty for none. */
+    String source() {
+        return managed.stored().source();
+    }
+
+    /**
+     * Returns the write that lets a source manage the file; empty for a deletion.
+     *
+     * @param change the change that releases the content; empty if that is current
+     */
+    Optional<Operation> planOwnership(SourceRef owner, Principal author, String change) {
+        String origin = desired.origin();
+        if (origin == null) return Optional.empty();
+        SourceMerge merge = managed.merge();
+        SourceBase last = managed.base();
+        ManagedFile.Submission submission = !needsRelease()
+                ? ManagedFile.Submission.none(base)
+                // Without a base, the source's values count as changes until it has released them.
+                : last == null
+                        ? new ManagedFile.Submission(change, base, Map.of(), 0, base, managed.running())
+                        : last.submit(change, base, managed.running());
+        return Optional.of(new ManagedFile(
                         owner.name(),
                         origin,
                         author.name(),
                         secrets.findSupplied(content, current),
                         secrets.ciphers().fingerprints(),
-                        secrets.ofSource().values(),
-                        submission)
+                        merge == null
+                                ? null
+                                : merge.planValues(
+                                        Document.storedOrBinary(
+                                                file.file(),
+                                                settings.formatOf(file.file()),
+                                                content,
+                                                NodeLimits.parsing()),
+                                        author.name()),
+                        submission,
+                        managed.listed())
                 .put(file));
     }
 
     /** Returns whether the source has changed nothing but values in whose place the current secrets stay. */
     boolean changesOnlyCiphers() {
         return state == DriftState.SAME
-                && (!secrets.ciphers().changed().isEmpty() || secrets.ofSource().outdatesRecord());
+                && (!secrets.ciphers().changed().isEmpty()
+                        || !managed.listUncompared().isEmpty());
+    }
+
+    /** Returns whether there is nothing to release, but the file's record needs an update. */
+    boolean outdatesRecord() {
+        return state == DriftState.SAME && (changesOnlyCiphers() || managed.isOutdated(base));
+    }
+
+    /** Returns whether the source must submit the file only to bring the server's records up to date. */
+    boolean isOnlyRecorded() {
+        return state == DriftState.SAME
+                && !changesSettings()
+                && !changesOnlyCiphers()
+                && (outdatesRecord() || !managed.listKept().isEmpty());
     }
 
     boolean needsRelease() {
@@ -182,7 +224,7 @@ record PreparedFile(
     /** Returns the file as if its settings were not to change. */
     PreparedFile withoutSettings() {
         return new PreparedFile(
-                desired, file, state, content, base, current, settings, settings, source, secrets, effects, declares);
+                desired, file, state, content, base, current, settings, settings, managed, secrets, effects, declares);
     }
 
     /** Returns whether the content or the remaining settings need a change. */
@@ -227,7 +269,7 @@ record PreparedFile(
             warnings.add(WarningCode.CIPHER_NOT_DECRYPTED.with("the source has a new {cipher} value for "
                     + String.join(", ", ciphers.changed()) + ", but the secret in Attune stays. To change it, run: "
                     + describeSet(ciphers.changed())));
-        List<String> uncompared = secrets.ofSource().uncompared();
+        List<String> uncompared = managed.listUncompared();
         if (!uncompared.isEmpty())
             warnings.add(WarningCode.SECRET_IN_PLAINTEXT.with("the secret " + String.join(", ", uncompared)
                     + " was changed in Attune and stays, because this token cannot tell whether the source's value is new."
@@ -274,8 +316,12 @@ record PreparedFile(
                     desired.path(),
                     state.name(),
                     base,
-                    changesSettings() || changesOnlyCiphers(),
-                    source,
+                    changesSettings()
+                            || changesOnlyCiphers()
+                            || (isOnlyRecorded()
+                                    && (managed.hasCaughtUp()
+                                            || !managed.listKept().isEmpty())),
+                    source(),
                     null,
                     null,
                     warning,
@@ -297,7 +343,7 @@ record PreparedFile(
                 state.name(),
                 base,
                 changesSettings(),
-                source,
+                source(),
                 Secrets.mask(before),
                 after,
                 warning,

@@ -3,13 +3,14 @@ package dev.attune.workflows.apply;
 import dev.attune.access.Principal;
 import dev.attune.api.ApiValues;
 import dev.attune.config.edit.ForeignCiphers;
-import dev.attune.config.edit.SecretComparison;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.memory.NodeLimits;
@@ -22,10 +23,8 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +40,6 @@ final class SecretMatcher {
     private final Set<String> supplied = new HashSet<>();
     private final Set<String> rollingOut = new LinkedHashSet<>();
     private final Set<String> knownCiphers;
-    private final Map<String, SourceSecrets.Value> recorded;
-    private final boolean recordedByCaller;
-    private Supplier<Optional<StoredRelease>> applied = Optional::empty;
-    private @Nullable Map<String, String> appliedValues;
-    private SourceSecrets ofSource = SourceSecrets.none(Bytes.EMPTY);
     private ForeignCiphers ciphers = ForeignCiphers.none(Bytes.EMPTY);
 
     SecretMatcher(Secrets secrets, Coordinate file, Principal caller, ManagedFile managed) {
@@ -53,9 +47,7 @@ final class SecretMatcher {
         this.file = file;
         this.caller = caller;
         this.knownCiphers = Set.copyOf(ApiValues.orEmpty(managed.ciphers()));
-        this.recorded = Objects.requireNonNullElse(managed.values(), Map.of());
-        this.recordedByCaller = managed.author().equals(caller.name());
-        this.suppliedEarlier = recordedByCaller ? Set.copyOf(managed.secrets()) : Set.of();
+        this.suppliedEarlier = managed.author().equals(caller.name()) ? Set.copyOf(managed.secrets()) : Set.of();
     }
 
     /** Returns a source's content with the current secrets in place of another server's ciphertexts. */
@@ -78,49 +70,26 @@ final class SecretMatcher {
         return ciphers;
     }
 
-    /**
-     * Returns a source's encrypted content with the secrets that were changed in Attune, unless the source has new values for them.
-     *
-     * @param applied finds the source's last release
-     */
-    Bytes keepChanged(
-            Format format, Bytes declared, Optional<StoredRelease> current, Supplier<Optional<StoredRelease>> applied) {
-        if (supplied.isEmpty()) return declared;
-        this.applied = applied;
-        ofSource = SourceSecrets.merge(
-                Document.storedOrBinary(file.file(), format, declared, NodeLimits.parsing()),
-                current.filter(each -> each.formatOf(file.file()) == format)
-                        .map(each -> Document.storedOrBinary(
-                                file.file(), format, each.release().text(), NodeLimits.parsing()))
-                        .orElse(null),
-                this);
-        return ofSource.content();
+    /** Returns a digest in the form in which it may be stored. A node without an encryption key has no secrets to guess. */
+    String encryptDigest(String digest) {
+        try {
+            return secrets.sealed(file, digest);
+        } catch (AttuneException e) {
+            if (e.code() != ErrorCode.FAILED_PRECONDITION) throw e;
+            return digest;
+        }
     }
 
-    /**
-     * Returns the value that the source last had for a secret; null if it is unknown.
-     *
-     * @param search whether to consult the source's last release. The record lacks the values of an adopted file, and those that were plaintext
-     */
-    SourceSecrets.@Nullable Value findRecorded(String name, boolean search) {
-        if (recorded.containsKey(name) || !search) return recorded.get(name);
-        if (appliedValues == null)
-            appliedValues = applied.get()
-                    .map(each -> SecretComparison.listValues(Document.storedOrBinary(
-                            file.file(),
-                            each.formatOf(file.file()),
-                            each.release().text(),
-                            NodeLimits.parsing())))
-                    .orElse(Map.of());
-        String value = appliedValues.getOrDefault(name, "");
-        if (value.isEmpty() || SecretSyntax.hasUnset(value)) return null;
-        return new SourceSecrets.Value(
-                Secrets.tokens(value).isEmpty() ? addSupplied(secrets.sealed(file, value)) : value, "");
+    /** Returns empty if this node lacks the encryption key. */
+    Optional<String> decryptDigest(String stored) {
+        return Secrets.tokens(stored).isEmpty()
+                ? Optional.of(stored)
+                : decrypt(stored).map(Bytes::toUtf8);
     }
 
-    /** Returns what {@link #keepChanged} has found. */
-    SourceSecrets ofSource() {
-        return ofSource;
+    /** Returns a value with the plaintext of the secrets that the caller supplied in this request. */
+    String revealSupplied(String value) {
+        return secrets.revealIf(file, value, each -> supplied.contains(each.group()));
     }
 
     /** Returns whether the caller supplied all secrets of a value in this request. */
@@ -128,9 +97,9 @@ final class SecretMatcher {
         return supplied.containsAll(Secrets.tokens(value));
     }
 
-    /** Returns whether the caller may compare a result of {@link #findRecorded}, and this node still has its encryption key. */
-    boolean canCompareRecorded(String name, String value) {
-        return ((recordedByCaller && recorded.containsKey(name))
+    /** Returns whether the caller may compare a value that this author has supplied, and this node still has its encryption key. */
+    boolean canCompare(String value, @Nullable String author) {
+        return (caller.name().equals(author)
                         || isSupplied(value)
                         || Secrets.tokens(value).stream().allMatch(this::mayCompare))
                 && Secrets.tokens(value).stream().allMatch(each -> decrypt(each).isPresent());

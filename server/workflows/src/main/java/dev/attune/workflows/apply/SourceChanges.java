@@ -106,12 +106,12 @@ final class SourceChanges {
     }
 
     /** Reviewers must see what the diff does not show. */
-    private static String addWarnings(String message, List<PreparedFile> files, List<ManualEdits.Found> edits) {
+    private String addWarnings(String message, List<PreparedFile> files) {
         String warnings = Stream.concat(
                         files.stream().flatMap(each -> each.listWarnings().stream()
                                 .map(warning ->
                                         warning.about(each.desired().path()).message())),
-                        edits.stream().flatMap(each -> each.notes().stream()))
+                        files.stream().flatMap(each -> ManualEdits.describeOverwritten(store, each).stream()))
                 .collect(Collectors.joining("\n"));
         return warnings.isEmpty()
                 ? message
@@ -148,19 +148,17 @@ final class SourceChanges {
             ChangeRequest header,
             List<PreparedFile> files,
             List<String> authors) {
-        List<ManualEdits.Found> edits =
-                files.stream().map(each -> ManualEdits.find(store, each)).toList();
         List<ChangeService.Text> texts = files.stream()
                 .map(each -> new ChangeService.Text(
                         each.toEdit(), each.content(), each.secrets().supplied()))
                 .toList();
         // Checked first, so that a refusal leaves no draft behind.
-        ListLimit.requireRoom(store, planOwnership(caller, source, files, edits, ""));
+        ListLimit.requireRoom(store, planOwnership(caller, source, files, ""));
         Change change = changes.createWithCoauthors(
                 caller,
                 source.environment(),
                 new ChangeRequest(
-                        addWarnings(ApiValues.orEmpty(header.message()), files, edits),
+                        addWarnings(ApiValues.orEmpty(header.message()), files),
                         null,
                         header.rollout(),
                         null,
@@ -168,26 +166,16 @@ final class SourceChanges {
                         header.intended()),
                 texts,
                 authors);
-        List<Operation> records = planOwnership(caller, source, files, edits, change.id());
+        List<Operation> records = planOwnership(caller, source, files, change.id());
         records.add(Operation.Put.of(source.changeKey(prefix + change.id()), Bytes.utf8(change.id())));
         store.run(new Operation.Txn(List.of(), records, List.of()));
         return change;
     }
 
     private static List<Operation> planOwnership(
-            Principal caller,
-            SourceRef source,
-            List<PreparedFile> files,
-            List<ManualEdits.Found> edits,
-            String change) {
+            Principal caller, SourceRef source, List<PreparedFile> files, String change) {
         List<Operation> records = new ArrayList<>();
-        for (int i = 0; i < files.size(); i++)
-            files.get(i)
-                    .planOwnership(
-                            source,
-                            caller,
-                            new ManagedFile.Submission(change, edits.get(i).applied()))
-                    .ifPresent(records::add);
+        files.forEach(each -> each.planOwnership(source, caller, change).ifPresent(records::add));
         return records;
     }
 

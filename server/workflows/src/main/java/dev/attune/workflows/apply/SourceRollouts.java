@@ -75,6 +75,15 @@ public final class SourceRollouts {
         return record != null && ownChanges.contains(record.plan().change());
     }
 
+    /** Returns the source's changes of a file that are rolling out. */
+    List<String> listOwnChanges(Coordinate file) {
+        return moves.getOrDefault(file, Map.of()).keySet().stream()
+                .filter(this::isOwn)
+                .map(number ->
+                        Objects.requireNonNull(running.get(number)).plan().change())
+                .toList();
+    }
+
     /** Returns the files of the source's own rollouts. */
     public Set<Coordinate> listOwnFiles() {
         return moves.entrySet().stream()

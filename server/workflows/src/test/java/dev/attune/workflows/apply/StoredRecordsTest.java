@@ -22,7 +22,7 @@ final class StoredRecordsTest {
                 .isEqualTo(SystemKeys.of("apply/file/prod/web/default/conf.d/a.conf"));
         assertThat(ManagedFile.decode(
                         stored("{\"source\":\"git\",\"origin\":\"a\",\"author\":\"ci\",\"secrets\":[\"ab\"]}")))
-                .isEqualTo(new ManagedFile("git", "a", "ci", List.of("ab"), null, null, null));
+                .isEqualTo(new ManagedFile("git", "a", "ci", List.of("ab"), null, null, null, false));
     }
 
     @Test

@@ -216,15 +216,15 @@ final class ApplyTest extends SharedNodeFixture {
                 .contains("app.yaml: db.password", "app.env: TOKEN_PASSWORD");
         ok("set rotated/a/app.yaml db.password two");
         put("rotated/a/app.env", "TOKEN_PASSWORD=dos\n");
-        ok(pipeline, "apply rotated/a rotated --check");
-        ok("apply rotated/a rotated --check");
+        assertThat(ok(pipeline, "apply rotated/a rotated --dry-run")).contains("Keeps the manual edit", "No changes");
+        assertThat(ok("apply rotated/a rotated --dry-run")).contains("Keeps the manual edit", "No changes");
 
         write("rotated/app.yaml", "size: 2\ndb.password: one\n");
         assertThat(ok(pipeline, "apply rotated/a rotated")).doesNotContain("new secret");
-        ok(pipeline, "apply rotated/a rotated --check");
+        assertThat(ok(pipeline, "apply rotated/a rotated --dry-run")).contains("Keeps the manual edit", "No changes");
         InProcessCli successor = node.as("successor", "publisher");
         assertThat(ok(successor, "apply rotated/a rotated")).contains("db.password was changed in Attune and stays");
-        ok(successor, "apply rotated/a rotated --check");
+        assertThat(ok(successor, "apply rotated/a rotated --dry-run")).contains("Keeps the manual edit", "No changes");
         assertThat(ok("get rotated/a/app.yaml --reveal")).contains("size: 2", "two");
         assertThat(ok("get rotated/a/app.env --reveal")).contains("dos");
 
@@ -236,7 +236,7 @@ final class ApplyTest extends SharedNodeFixture {
         write("rotated/app.yaml", "size: 2\ndb.password: four\n");
         ok("apply rotated/a rotated");
         ok("set rotated/a/app.yaml db.password five");
-        ok("apply rotated/a rotated --check");
+        assertThat(ok("apply rotated/a rotated --dry-run")).contains("Keeps the manual edit", "No changes");
     }
 
     @Test
@@ -247,7 +247,7 @@ final class ApplyTest extends SharedNodeFixture {
         ok(pipeline, "apply adopted/a adopted");
         ok("secret encrypt adopted/a");
         ok("set adopted/a/app.properties db.password two");
-        ok(pipeline, "apply adopted/a adopted --check");
+        assertThat(ok(pipeline, "apply adopted/a adopted --dry-run")).contains("Keeps the manual edit", "No changes");
 
         ok("environment settings adopted --approvals 1");
         write("adopted/app.properties", "db.password=three\n");

@@ -72,7 +72,8 @@ final class GitTest extends SharedNodeFixture {
                 .doesNotContain("Mistake");
         assertThat(watchOneRound(applyBranch("prod"))).doesNotContain("prod/orders");
         put("prod/orders/app.yaml", "size: 4\n");
-        assertThat(ok(applyBranch("prod"))).contains("changed prod/orders/app.yaml");
+        assertThat(watchOneRound(applyBranch("prod"))).contains("Keeps the manual edit of size");
+        assertThat(ok(applyBranch("prod") + " --self-heal")).contains("changed prod/orders/app.yaml");
     }
 
     @Test

@@ -52,6 +52,21 @@ final class OlderCommitTest extends SharedNodeFixture {
     }
 
     @Test
+    void fullCloneThatLacksTheLastMerge_isRefused() throws Exception {
+        GitRepository local = GitRepository.create(directory.resolve("lacks"));
+        local.commit("author", FILE, "size: 1\n");
+        local.commit("author", FILE, "size: 2\n");
+        ok("apply lacks lacks");
+        local.run("author", "checkout", "-b", "side", "HEAD~1");
+        local.commit("author", "orders/default/other.yaml", "a: 1\n");
+
+        assertThat(exits(1, "apply lacks lacks")).contains("lacks commit", "--allow-older");
+
+        local.run("author", "merge", "--no-edit", "main");
+        assertThat(ok("apply lacks lacks")).contains("1 new, 1 unchanged");
+    }
+
+    @Test
     void withoutAnOrigin_theLocalBranchDecides() throws Exception {
         GitRepository local = GitRepository.create(directory.resolve("local"));
         String url = "apply url " + local.path().toUri() + " --clone cache";

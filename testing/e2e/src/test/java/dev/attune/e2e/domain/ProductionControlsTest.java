@@ -283,18 +283,21 @@ final class ProductionControlsTest extends SharedNodeFixture {
     }
 
     @Test
-    void emergencyRelease_stopsApply_untilTheSourceHasTheSameValue() throws Exception {
+    void emergencyValue_survivesApply_untilTheSourceHasTheSameValue() throws Exception {
         write("git14/a.properties", "checkout=on\nsize=1\n");
         ok("apply p14/shop git14");
         ok("set p14/shop/a.properties checkout off --emergency -m outage");
         assertThat(ok("history p14/shop/a.properties")).contains("emergency");
         write("git14/a.properties", "checkout=on\nsize=2\n");
+        ok("apply p14/shop git14");
+        assertThat(ok("get p14/shop/a.properties")).isEqualTo("checkout=off\nsize=2\n");
 
+        write("git14/a.properties", "checkout=slow\nsize=2\n");
         assertThat(node.refused("", "apply", "p14/shop", "git14"))
                 .contains("emergency release of checkout", "outage", "--undo-emergency checkout");
         exits(10, "apply p14/shop git14 --check");
 
-        write("git14/a.properties", "checkout=off\nsize=1\n");
+        write("git14/a.properties", "checkout=off\nsize=2\n");
         assertThat(ok("apply p14/shop git14")).contains("No changes");
         write("git14/a.properties", "checkout=on\nsize=1\n");
         ok("apply p14/shop git14");

@@ -87,7 +87,7 @@ final class SourceRolloutTest extends VotingFixture {
         apply(2, "");
         apply(2, " --dry-run");
         apply(10, " --check");
-        assertThat(readOther()).isEqualTo("a=1\n");
+        assertThat(readOther()).isEqualTo("a=2\n");
 
         edit("size=20\nlog=debug\n");
         apply(0, "");

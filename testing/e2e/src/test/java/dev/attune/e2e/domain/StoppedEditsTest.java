@@ -54,7 +54,8 @@ final class StoppedEditsTest extends VotingFixture {
         apply(2, "size=11\n", "");
         ok("set " + file + " size 12");
 
-        assertThat(apply(2, "size=99\n", "")).contains("emergency release of size");
+        assertThat(apply(0, "size=99\n", " --dry-run")).contains("Keeps the manual edit of size", "No changes");
+        assertThat(apply(2, "size=99\n", " --self-heal")).contains("emergency release of size");
         apply(0, "size=11\n", "");
     }
 

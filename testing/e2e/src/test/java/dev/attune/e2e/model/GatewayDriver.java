@@ -17,6 +17,9 @@ final class GatewayDriver {
     private final InMemoryNode node;
     private final SourceFolder source;
     final boolean promotes;
+    /** Whether a run of the source replaces what an operator has set. */
+    boolean overwritesEdits;
+
     private final Set<String> files = new TreeSet<>();
     /** The files whose next promotion selects all keys. */
     final Set<String> overwritten = new TreeSet<>();
@@ -36,7 +39,7 @@ final class GatewayDriver {
     Response deliver(String file, String text, Set<Flag> flags) throws IOException, InterruptedException {
         node.millis.addAndGet(1_000);
         files.add(file);
-        if (!promotes) return source.applyOnly("shop/default/" + file, text, flags);
+        if (!promotes) return source.applyOnly("shop/default/" + file, text, flags, overwritesEdits);
         for (String each : files)
             node.call(
                     "pipeline",

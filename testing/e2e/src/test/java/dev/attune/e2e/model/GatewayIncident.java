@@ -15,6 +15,8 @@ import java.util.function.Consumer;
 
 /** One random incident: a harmful commit is released and stopped, other commits keep arriving, and at last somebody repairs the source. */
 final class GatewayIncident {
+    private static final String SPARE = "an operator sets a spare backend";
+
     private final SplittableRandom random;
     private final InMemoryNode node;
     private final GatewayDriver product;
@@ -123,7 +125,7 @@ final class GatewayIncident {
     }
 
     private void setThirdValue(String name) {
-        log.add("an operator sets a spare backend");
+        log.add(SPARE);
         String text = product.readServed(name).get(0).text().toUtf8();
         node.send("bob", "PUT", GatewayDriver.pathOf(name), text.replace("orders-0", "spare"))
                 .requireSuccess();
@@ -148,6 +150,7 @@ final class GatewayIncident {
     }
 
     private void repair(List<Consumer<Gateway>> stopped) throws Exception {
+        product.overwritesEdits = log.contains(SPARE);
         if (random.nextInt(4) == 0) {
             requireDelivered("override", Set.of(Flag.OVERRULE));
             return;

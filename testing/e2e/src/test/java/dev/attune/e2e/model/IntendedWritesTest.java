@@ -136,7 +136,9 @@ class IntendedWritesTest {
         assertThat(refusal).contains("stopped value of status").doesNotContain("stopped value of page");
 
         commit(200, 20);
-        assertThat(ok("apply prod source --dry-run")).contains("+page=20");
+        assertThat(ok("apply prod source --dry-run")).contains("Rollout 2 has the values of the source");
+        node.rollouts.judge(PROD, 2, Judgement.PASSED, "no harm");
+        node.settle();
         commit(302, 20);
         ok(findCommand(refusal));
 

@@ -34,9 +34,11 @@ final class PinModel {
     }
 
     Content keepIn(Content source) {
-        return holds() && source.get(Key.POOL) != layers.stable().get(Key.POOL)
-                ? source.with(Map.of(Key.POOL, layers.declared.get(Key.POOL)))
-                : source;
+        return holdsBack(source) ? source.with(Map.of(Key.POOL, layers.declared.get(Key.POOL))) : source;
+    }
+
+    boolean holdsBack(Content source) {
+        return holds() && source.get(Key.POOL) != layers.stable().get(Key.POOL);
     }
 
     private boolean holds() {

@@ -2,6 +2,7 @@ package dev.attune.e2e.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.overview.HistoryPage;
+import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.rollout.record.VerdictRecord;
@@ -210,7 +211,8 @@ final class ProductDriver {
 
     private Response apply(Step step) throws IOException, InterruptedException {
         Response response = source.apply(step);
-        if (!response.succeeded() || approvals == 0 || !step.has(Flag.APPROVE)) return response;
+        boolean submitted = response.succeeded() || response.text().startsWith(ApplyPlan.PARTIAL);
+        if (!submitted || approvals == 0 || !step.has(Flag.APPROVE)) return response;
         for (JsonNode change : parse(send("GET", "/changes?state=REVIEW", "")).path("changes"))
             if (change.path("author").asText().equals("pipeline")) {
                 node.send("reviewer", "POST", "/changes/" + change.path("id").asText() + "/approve", "")

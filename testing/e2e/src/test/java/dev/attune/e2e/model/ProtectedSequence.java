@@ -326,7 +326,7 @@ final class ProtectedSequence {
 
     private Response apply(Map<String, String> values) throws IOException, InterruptedException {
         ProtectedFile file = ProtectedFile.SOURCE;
-        return source.applyOnly(file.app + "/default/" + file.fileName, file.format(values), Set.of());
+        return source.applyOnly(file.app + "/default/" + file.fileName, file.format(values), Set.of(), false);
     }
 
     private JsonNode read(String path) {

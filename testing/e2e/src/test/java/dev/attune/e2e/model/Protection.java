@@ -11,6 +11,7 @@ final class Protection {
     private final Set<Key> protectedKeys = EnumSet.noneOf(Key.class);
     private final Set<Map.Entry<Key, Integer>> stopped = new HashSet<>();
 
+    private final Set<Map.Entry<Key, Integer>> replaced = new HashSet<>();
     private final Set<List<Key>> stoppedSwaps = new HashSet<>();
     private final Set<Map.Entry<Key, Integer>> onceProtected = new HashSet<>();
 
@@ -20,7 +21,7 @@ final class Protection {
         protectedKeys.removeAll(changed);
         if (write.step.has(Flag.EMERGENCY) && !write.step.kind().rollsBack()) {
             changed.forEach(
-                    key -> stopped.add(Map.entry(key, write.before.declared().get(key))));
+                    key -> replaced.add(Map.entry(key, write.before.declared().get(key))));
             for (App app : write.apps)
                 if (write.declaredChanges(Set.of(app)).isEmpty())
                     listSwaps(write, app).forEach(pair -> stoppedSwaps.add(List.of(pair.get(1), pair.get(0))));
@@ -57,7 +58,13 @@ final class Protection {
                 || ofSource.apps.stream()
                         .flatMap(app -> listSwaps(ofSource, app).stream())
                         .anyMatch(stoppedSwaps::contains)
-                || ofSource.declaredChanges(App.ALL).entrySet().stream().anyMatch(stopped::contains);
+                || ofSource.declaredChanges(App.ALL).entrySet().stream()
+                        .anyMatch(each -> stopped.contains(each) || replaced.contains(each));
+    }
+
+    /** Returns whether a source must answer for its value of a key, so that another current value is no manual edit. */
+    boolean disputes(Key key, int value, boolean overrules) {
+        return stopped.contains(Map.entry(key, value)) || (overrules && protectedKeys.contains(key));
     }
 
     /** Returns whether a source changes a key that has left a protected value and has got it again. */
@@ -69,8 +76,9 @@ final class Protection {
     }
 
     /** Ends the protection of the values that a source has caught up with. */
-    void noteApplied(Write ofSource, App app) {
-        protectedKeys.removeIf(key -> key.app == app && !ofSource.changes.containsKey(key));
+    void noteApplied(Write ofSource, App app, Set<Key> kept) {
+        replaced.removeIf(value -> value.getKey().app == app);
+        protectedKeys.removeIf(key -> key.app == app && !kept.contains(key) && !ofSource.changes.containsKey(key));
         stoppedSwaps.removeIf(pair -> pair.get(0).app == app);
         stopped.removeIf(value -> value.getKey().app == app);
     }

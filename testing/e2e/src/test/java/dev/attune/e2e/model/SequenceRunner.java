@@ -48,6 +48,7 @@ final class SequenceRunner implements AutoCloseable {
             InMemoryNode node = createNode();
             source.reset(node, steps.stream().anyMatch(step -> step.kind() == StepKind.RERUN_OLD));
             ProductDriver product = new ProductDriver(node, source);
+            source.adopt();
             if (steps.stream().anyMatch(step -> step.kind() == StepKind.OVERLOAD || step.kind() == StepKind.PIN))
                 product.addPolicy();
             ReferenceModel model = new ReferenceModel(statistics::countException);

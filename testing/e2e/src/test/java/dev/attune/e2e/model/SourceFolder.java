@@ -91,16 +91,22 @@ final class SourceFolder {
     }
 
     /** Applies a source that has only this file, and prunes the source's other files. */
-    Response applyOnly(String path, String text, Set<Flag> flags) throws IOException, InterruptedException {
+    Response applyOnly(String path, String text, Set<Flag> flags, boolean selfHeal)
+            throws IOException, InterruptedException {
         Path only = directory.resolve("single");
         Path file = only.resolve(path);
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
         try {
-            return apply(flags::contains, only.toString(), "--prune");
+            return apply(flags::contains, only.toString(), "--prune", "--self-heal=" + selfHeal);
         } finally {
             Files.delete(file);
         }
+    }
+
+    /** Lets the source take over the files, which have its content. */
+    void adopt() throws IOException, InterruptedException {
+        apply(flag -> false, folder.toString()).requireSuccess();
     }
 
     Response apply(Step step) throws IOException, InterruptedException {

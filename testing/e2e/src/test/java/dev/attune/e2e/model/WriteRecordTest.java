@@ -2,7 +2,6 @@ package dev.attune.e2e.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.api.apply.DriftResponse;
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.api.rollouts.StageAssessment;
@@ -273,7 +272,7 @@ class WriteRecordTest {
         assertThat(run("apply prod adopted").succeeded()).isTrue();
         runWithMessage("set prod/shop/app.yaml status 201 --intended", "Raise pool (change CHG0012345)");
 
-        assertThat(run("apply prod adopted --dry-run").text()).contains(DriftResponse.OVERWRITES + "status");
+        assertThat(run("apply prod adopted --dry-run").text()).contains("Keeps the manual edit of status");
     }
 
     private void runWithMessage(String command, String message) {

@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code apply} command. */
 @Command(
         description = {
-            "Make an environment match a folder, Git branch or other server.",
+            "Release what has changed in a folder, Git branch or other server.",
             "Shows the plan, validates every file, and then releases the differences. For ENV, the layout is"
                     + " APP/OVERLAY/FILE, as in orders/default/app.yaml. For ENV/APP, a folder holds the files of that"
                     + " application."
@@ -89,6 +89,12 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
     boolean prune;
 
     @Option(
+            names = "--self-heal",
+            description =
+                    "Also overwrite the manual edits of keys that the source has not changed. Changed secrets stay.")
+    boolean selfHeal;
+
+    @Option(
             names = "--delete-secret",
             paramLabel = "KEY",
             description = "Delete this secret from the files whose source lacks it. Repeatable.")
@@ -101,7 +107,8 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
 
     @Option(
             names = "--allow-older",
-            description = "Apply a Git commit although a later one was applied. This undoes the commits between them.")
+            description =
+                    "Apply a Git commit although its history lacks the last applied one. This undoes the missing commits.")
     boolean allowOlder;
 
     @Option(names = "--no-diff", description = "List the files without their diffs.")
@@ -205,7 +212,7 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
                     "a URL needs a whole environment as the target (expected: " + environment + ")");
         return server
                 ? new MirrorSource(context, environment, address, mirror, options)
-                : new GitSource(context, environment, address, git, options, poll.selfHeal);
+                : new GitSource(context, environment, address, git, options);
     }
 
     private int verifySpring(String environment, ApplySource origin) throws IOException, InterruptedException {
@@ -230,7 +237,7 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
             throws IOException, InterruptedException {
         SourceClient source = options.connect(context, environment, origin.locate());
         String every = Objects.requireNonNullElse(poll.every, origin instanceof GitSource ? "30s" : "10s");
-        try (var loop = new SyncLoop(context, source, rollouts, message.text())) {
+        try (var loop = new SyncLoop(context, source, rollouts, message.text(), selfHeal)) {
             if (poll.listen != null) loop.listen(poll.listen);
             return loop.run(every, () -> origin.sync(loop, pruneRule));
         }
@@ -247,7 +254,7 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
         ApplyPlan plan = release
                 ? rollouts.planInTurn(context, source, () -> planner.plan(pruneRule, true))
                 : planner.plan(pruneRule, false);
-        if (plan.changes().size() > 1 && plan.problems().isEmpty() && !split && !check)
+        if (plan.changes().size() > 1 && plan.mayRun() && !split && !check)
             throw new IllegalArgumentException(
                     "nothing was applied. The " + plan.files().size()
                             + " files exceed one change, which holds 10,000 files and at most 6 MiB. With --split they are released as "
@@ -261,7 +268,7 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
         String reason = content.message().isEmpty() ? "Apply " + source.name() : content.message();
         if (!context.json()) context.terminal().print(PlanText.describe(plan, !noDiff));
         plan.remarks().warnings().forEach(context.warnings()::record);
-        PlanResult result = release && plan.problems().isEmpty()
+        PlanResult result = release && plan.mayRun()
                 ? CommitMessage.of(message.orElse(reason), content.checkout().history(), source, plan)
                         .submit(executor, plan, true, context.warnings()::add)
                 : new PlanResult(List.of(), List.of());
@@ -283,20 +290,21 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
         boolean delivered = release && plan.problems().isEmpty() && rollouts.awaitContinuing(context, source, plan);
         if (context.json())
             context.terminal().print(CliJson.pretty(CliJson.tree(report(source, plan, result, vote, delivered))));
-        plan.requireValid(environment, "nothing was applied");
+        plan.requireValid(environment, release && plan.isPartial() ? ApplyPlan.PARTIAL : "nothing was applied");
         if (vote != null) announce(vote, forecast);
         warnings.check(context, vote == null && !plan.changes().isEmpty() ? NOT_ASKED : vote);
         if (replaceSettings && result.isComplete()) {
             if (release) rules.store(true);
             rules.describe().ifPresent(context.terminal()::say);
         }
-        if (check && plan.hasDrift()) return DRIFT;
+        if (check && (plan.hasDrift() || !plan.ownership().edited().isEmpty())) return DRIFT;
         return Math.max(rollouts.exitCode(), result.hasFailed() ? 1 : 0);
     }
 
     private ApplyPlanner createPlanner(SourceClient source, ApplySource.Content content) {
         return new ApplyPlanner(source, content.files(), context.terminal())
                 .deleteSecrets(deleteSecrets)
+                .selfHeal(selfHeal)
                 .copySecrets(transfer.copiesSecrets())
                 // A check reports an emergency release or an older commit as the difference that it is.
                 .undoEmergency(check ? List.of("*") : transfer.undoEmergency())

@@ -186,6 +186,7 @@ final class CatalogMover {
             throws IOException, InterruptedException {
         ApplyPlan plan = new ApplyPlanner(source, files, context.terminal())
                 .copySecrets(true)
+                .selfHeal(true)
                 .delete(deleted)
                 .plan(ApplyPlanner.PruneRule.NEVER, true);
         if (!plan.problems().isEmpty())

@@ -48,7 +48,7 @@ record FolderSource(
                 && GitCheckout.findRoot(context.workingDirectory()).isPresent();
     }
 
-    private ImportedEnvironment readFiles() throws IOException {
+    ImportedEnvironment readFiles() throws IOException {
         ImportOptions chosen = options.options(environment);
         if (application == null)
             return options.form == SourceSystem.ATTUNE
@@ -68,8 +68,8 @@ record FolderSource(
         GitCheckout checkout = readCheckout();
         Optional<GitHistory> history = checkout.history();
         ApplyPlan plan = loop.plan(readFiles(), prune, checkout);
-        plan.requireValid(environment, "nothing was applied");
         String title = history.map(each -> each.head().subject()).orElse("Apply " + path.getFileName());
-        loop.execute(plan, title, history);
+        if (plan.mayRun()) loop.execute(plan, title, history);
+        plan.requireValid(environment, plan.isPartial() ? ApplyPlan.PARTIAL : "nothing was applied");
     }
 }

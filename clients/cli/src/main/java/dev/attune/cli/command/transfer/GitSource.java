@@ -2,9 +2,7 @@ package dev.attune.cli.command.transfer;
 
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner.PruneRule;
-import dev.attune.cli.apply.PlanResult;
 import dev.attune.cli.command.support.CommandContext;
-import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.migration.ImportedEnvironment;
 import dev.attune.cli.migration.SourceFiles;
 import dev.attune.cli.repository.GitBranch;
@@ -20,24 +18,14 @@ final class GitSource implements ApplySource {
     private final String address;
     private final GitOptions git;
     private final SourceOptions options;
-    private final boolean selfHeal;
     private final GitBranch branch;
-    private String appliedCommit = "";
 
-    /** @param selfHeal whether a loop overwrites manual edits before the next commit arrives */
-    GitSource(
-            CommandContext context,
-            String environment,
-            String address,
-            GitOptions git,
-            SourceOptions options,
-            boolean selfHeal)
+    GitSource(CommandContext context, String environment, String address, GitOptions git, SourceOptions options)
             throws IOException {
         this.environment = environment;
         this.address = address;
         this.git = git;
         this.options = options;
-        this.selfHeal = selfHeal;
         this.branch = git.open(context, environment, address);
     }
 
@@ -59,18 +47,11 @@ final class GitSource implements ApplySource {
         String name = name(commit);
         GitCheckout checkout = GitCheckout.of(branch.history(commit, git.prefix()));
         ApplyPlan plan = loop.plan(readFiles(commit), prune, checkout);
-        plan.requireValid(environment, name + " was not applied");
-        if (commit.id().equals(appliedCommit) && !selfHeal) {
-            plan.files()
-                    .forEach(each -> loop.report(FileAddress.show(each.file()) + " differs from " + name
-                            + ". The next commit, or --self-heal, undoes that."));
-            return;
+        if (plan.mayRun()) {
+            if (plan.hasDrift()) loop.report(name + ": " + commit.subject());
+            loop.execute(plan, commit.subject(), checkout.history());
         }
-        if (plan.hasDrift()) loop.report(name + ": " + commit.subject());
-        PlanResult result = loop.execute(plan, commit.subject(), checkout.history());
-        if (result.isComplete()
-                && plan.releasing() == 0
-                && plan.listContinuing().isEmpty()) appliedCommit = commit.id();
+        plan.requireValid(environment, plan.isPartial() ? ApplyPlan.PARTIAL : name + " was not applied");
     }
 
     private Commit fetch() throws IOException {

@@ -20,13 +20,8 @@ final class PollOptions {
             description = "With --watch: also poll whenever this address receives a request, such as a Git webhook.")
     @Nullable String listen;
 
-    @Option(
-            names = "--self-heal",
-            description = "With --watch, for Git: undo manual edits at once instead of at the next commit.")
-    boolean selfHeal;
-
     void requireConsistent() {
-        if (!watch && (every != null || listen != null || selfHeal))
-            throw new IllegalArgumentException("--every, --listen and --self-heal need --watch");
+        if (!watch && (every != null || listen != null))
+            throw new IllegalArgumentException("--every and --listen need --watch");
     }
 }

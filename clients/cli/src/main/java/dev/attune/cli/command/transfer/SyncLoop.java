@@ -34,6 +34,7 @@ final class SyncLoop implements AutoCloseable {
     private final SourceClient source;
     private final ApplyRollouts rollouts;
     private final String message;
+    private final boolean selfHeal;
     private final Semaphore wakeUps = new Semaphore(0);
     private Set<String> previous = Set.of();
     private Set<String> current = new HashSet<>();
@@ -52,11 +53,12 @@ final class SyncLoop implements AutoCloseable {
     }
 
     /** @param message replaces the release messages of the source; empty to keep them */
-    SyncLoop(CommandContext context, SourceClient source, ApplyRollouts rollouts, String message) {
+    SyncLoop(CommandContext context, SourceClient source, ApplyRollouts rollouts, String message, boolean selfHeal) {
         this.context = context;
         this.source = source;
         this.rollouts = rollouts;
         this.message = message;
+        this.selfHeal = selfHeal;
     }
 
     /** Runs rounds until the thread is interrupted. */
@@ -125,6 +127,7 @@ final class SyncLoop implements AutoCloseable {
     ApplyPlan plan(ImportedEnvironment imported, ApplyPlanner.PruneRule prune, GitCheckout checkout)
             throws IOException, InterruptedException {
         ApplyPlanner planner = new ApplyPlanner(source, imported, context.terminal())
+                .selfHeal(selfHeal)
                 .commit(new CommitOrder(checkout, context.environment(), false));
         ApplyPlan plan = rollouts.planInTurn(context, source, () -> planner.plan(prune, true));
         imported.skipped().forEach(each -> report("left out " + each.path() + ": " + each.reason()));

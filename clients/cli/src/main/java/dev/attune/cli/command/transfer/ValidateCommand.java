@@ -151,7 +151,7 @@ public final class ValidateCommand extends BaseCommand {
         var all = folder.settings();
         DesiredSettings given = all == null ? null : all.get(ImportedEnvironment.settingsKey(file));
         // Without settings in the folder, only the server knows whether a file is public.
-        if (given == null) return new FileSettings(true, "", List.of(), "");
+        if (given == null || given.equals(DesiredSettings.UNCHANGED)) return new FileSettings(true, "", List.of(), "");
         try {
 
             return new FileSettings(

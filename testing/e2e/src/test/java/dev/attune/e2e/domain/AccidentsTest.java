@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.cli.output.CliJson;
+import dev.attune.client.AttuneClient;
 import dev.attune.harness.process.ProcessResult;
 import dev.attune.harness.rest.RestClient;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -167,6 +171,26 @@ final class AccidentsTest extends SharedNodeFixture {
     void applicationOfAnUnknownEnvironment_canStillSubscribe() throws Exception {
         assertThat(rest("").get("/api/v1/envs/later/apps/shop/effective").statusCode())
                 .isEqualTo(200);
+    }
+
+    @Test
+    void sdk_cannotAcceptACode_andGetsAWarningInstead() {
+        put("program/shop/app.yaml", CONTENT);
+        try (AttuneClient client = AttuneClient.builder()
+                .endpoints(node.cli().endpoints())
+                .token(node.cli().token())
+                .snapshotDirectory(null)
+                .startTimeout(Duration.ofMinutes(1))
+                .callTimeout(Duration.ofMinutes(1))
+                .build()) {
+            Coordinate file = new Coordinate("program", "shop", "east", "app.yaml");
+
+            assertThat(client.files()
+                            .publish(file, Bytes.utf8("pool: 7\n"), "")
+                            .join()
+                            .warnings())
+                    .anyMatch(each -> each.endsWith("[hides-keys]"));
+        }
     }
 
     @Test

@@ -60,6 +60,19 @@ final class MirrorTest extends SharedNodeFixture {
     }
 
     @Test
+    void emptiedFileOfAServer_isNoAccident() throws Exception {
+        put("emptied/G/orders.yaml", "a: 1\n");
+        try (NacosStandIn nacos = new NacosStandIn(false)) {
+            nacos.rows.add(new Row("", "orders.yaml", "yaml", "\n"));
+
+            var result = node.cli().runAsTyped("", "apply", "emptied", nacos.start(), "--from", "nacos");
+
+            assertThat(result.code()).as(result.text()).isZero();
+            assertThat(ok("get emptied/G/orders.yaml")).isBlank();
+        }
+    }
+
+    @Test
     void apply_takesAllFilesOfAServerOrNone() throws Exception {
         try (NacosStandIn nacos = new NacosStandIn(false)) {
             String apply = "apply whole " + nacos.start() + " --from nacos --source-env a_b";

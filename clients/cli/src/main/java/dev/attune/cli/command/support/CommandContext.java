@@ -1,6 +1,7 @@
 package dev.attune.cli.command.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.Cancellation;
 import dev.attune.cli.api.Connection;
@@ -112,6 +113,11 @@ public final class CommandContext {
         if (resolved.identity() != null || (resolved.tokenFile() != null && !Files.isRegularFile(resolved.tokenFile())))
             cachedConnection = resolved;
         return resolved;
+    }
+
+    /** Acts as if the command had {@code --accept-warning} with this code. It applies to the clients that are created later. */
+    public void accept(WarningCode code) {
+        options.acceptedWarnings.add(code.word());
     }
 
     /** Records that the result is empty, which a misspelled name may explain. */

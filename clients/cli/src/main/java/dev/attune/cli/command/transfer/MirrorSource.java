@@ -1,5 +1,6 @@
 package dev.attune.cli.command.transfer;
 
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.cli.apply.ApplyPlanner.PruneRule;
@@ -33,6 +34,9 @@ final class MirrorSource implements ApplySource {
         this.address = address;
         this.options = options;
         this.server = connect(mirror);
+        // The other server's clients get these contents already.
+        context.accept(WarningCode.EMPTY_CONTENT);
+        context.accept(WarningCode.HIDES_KEYS);
     }
 
     private SourceServer connect(MirrorOptions mirror) throws IOException {

@@ -60,7 +60,8 @@ public final class ChangeFinder {
                 break;
             }
             // Before its oldest retained release, the target may have had the source's value and given it up.
-            if (newer != from && newer.revision < to.revision && !to.first && !targets.hasNext()) keepUndecided();
+            if (newer.revision > from.revision && newer.revision < to.revision && !to.first && !targets.hasNext())
+                keepUndecided();
         }
         if (!from.first || !to.first) keepUndecided();
         for (String unit : open)
@@ -73,9 +74,9 @@ public final class ChangeFinder {
         open.retainAll(agreed);
     }
 
-    /** @param newer the state of the source that replaced {@code from} */
+    /** @param newer the state of the source that replaced {@code from}, or {@code from} if it is current */
     private void compare(State from, State newer, State to) {
-        boolean targetExisted = newer == from || newer.revision > to.revision;
+        boolean targetExisted = newer.revision == from.revision || newer.revision > to.revision;
         Set<List<String>> renamed = listDroppedValues(from, newer);
         for (Iterator<String> units = open.iterator(); units.hasNext(); ) {
             String unit = units.next();

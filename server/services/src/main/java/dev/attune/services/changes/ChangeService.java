@@ -552,10 +552,10 @@ public final class ChangeService {
     /** @param intended adds an intent, which only a change without required approvals accepts */
     Delivered<Change> release(Principal caller, String environment, String id, boolean intended) {
         // The last approval may have released it. An undone change is refused, because this would not bring it back.
-        Change change = readAuthorized(caller, Verb.RELEASE, environment, id)
-                .withIntent(intended)
-                .change();
-        if (change.state() == ChangeState.RELEASING
+        StoredChange held =
+                readAuthorized(caller, Verb.RELEASE, environment, id).withIntent(intended);
+        Change change = held.change();
+        if ((change.state() == ChangeState.RELEASING && held.plan().releasesOnApproval())
                 || (change.state() == ChangeState.RELEASED
                         && findUndone(environment, List.of(change)).isEmpty())) return Delivered.atOnce(change);
         return releases.release(

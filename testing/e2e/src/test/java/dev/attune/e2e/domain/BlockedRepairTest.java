@@ -99,8 +99,7 @@ final class BlockedRepairTest extends VotingFixture {
     @Test
     void approvedChange_isNotSentToAnotherStrategy() throws Exception {
         ok("environment settings " + environment + " --approvals 1");
-        write("source/app.properties", "size=2\n");
-        ok("apply " + environment + "/orders source");
+        ok("set " + file + " size 2 --submit");
         String id = changes(environment, "REVIEW").get(0);
         ok(node.as("reviewer", "publisher"), "change approve " + environment + " " + id);
         connectTwo();

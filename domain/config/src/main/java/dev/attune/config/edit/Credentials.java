@@ -121,8 +121,21 @@ public final class Credentials {
         if (format == Format.BINARY) return new Masked(older, newer);
         Document before = maskOverridden(parse(file, format, older, limits));
         Document after = maskOverridden(parse(file, format, newer, limits));
-        Set<NamedValue> known = find(before);
-        return new Masked(mask(before, known, known), mask(after, find(after), known));
+        Set<NamedValue> known = findHidden(before);
+        return new Masked(mask(before, known, known), mask(after, findHidden(after), known));
+    }
+
+    /** A local file can also have marked values, which are not encrypted yet. */
+    private static Set<NamedValue> findHidden(Document content) {
+        if (isOneSecret(content)) return Set.of(new NamedValue(content.file(), content.text()));
+        Set<NamedValue> found = find(content);
+        for (NamedValue each : NamedValue.list(content))
+            if (each.value().contains(SecretSyntax.MARK) && !each.value().equals(SecretSyntax.MARK)) found.add(each);
+        return found;
+    }
+
+    private static boolean isOneSecret(Document content) {
+        return isPrivateKey(content) || content.text().startsWith(SecretSyntax.MARK);
     }
 
     /** An invalid content is searched line by line. */
@@ -138,7 +151,7 @@ public final class Credentials {
         if (found.isEmpty()) return TextFile.shown(content.bytes());
         String text = known.containsAll(found) ? HIDDEN : HIDDEN_NEW;
         try {
-            if (!isPrivateKey(content))
+            if (!isOneSecret(content))
                 text = TextFile.shown(
                         NamedValue.replace(content, found, each -> known.contains(each) ? HIDDEN : HIDDEN_NEW));
         } catch (NotEditableException e) {

@@ -160,6 +160,14 @@ final class CredentialsTest {
     }
 
     @Test
+    void masks_hideWhatALocalFileMarksAsSecret() {
+        String marked = "a={secret}one\nb={secret}\nc=1";
+
+        assertThat(Credentials.mask("a.properties", Format.PROPERTIES, marked, "{secret}\nc=1", ParseLimits.DEFAULT))
+                .isEqualTo(new Credentials.Masked("a=••••••\nb={secret}\nc=1", "•••••• (new secret)"));
+    }
+
+    @Test
     void masks_hideAnOverriddenLine() {
         String text = "a.pwd=first\r\na.pwd=second\r\nb=1\r\nb=2";
 

@@ -307,7 +307,7 @@ class LostUpdateTest {
     void editor_showsBothValues_butNoNewSecret() {
         assertThat(editWhileBobSets("a: 2", "3")).contains("-a: 3", "+a: 2", "is saved in");
         assertThat(editWhileBobSets("a: \"{secret}hush\"", "4"))
-                .contains("+a: 4", "is saved in")
+                .contains("-a: 4", "(new secret)", "is saved in")
                 .doesNotContain("hush");
     }
 

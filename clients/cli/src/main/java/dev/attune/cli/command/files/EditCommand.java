@@ -111,23 +111,18 @@ public final class EditCommand extends BaseCommand {
         }
     }
 
-    /** Compares the edit with the current release. An edit that has a new secret is not printed, so the other user's change is shown instead. */
     private void showConflict(Coordinate file, FileApi.Content original, byte[] edited) {
         FileApi.Content current =
                 new FileApi(context.client()).findContent(file).orElse(original);
         if (current.release() == original.release()) return;
-        String name = "release " + current.release();
-        String theirs = InputReader.describe(current.bytes());
-        String own = InputReader.describe(edited);
-        String difference = own.contains(SecretSyntax.MARK)
-                ? UnifiedDiff.ofFile(
+        UnifiedDiff.ofFile(
                         file.file(),
-                        "release " + original.release(),
-                        InputReader.describe(original.bytes()),
-                        name,
-                        theirs)
-                : UnifiedDiff.ofFile(file.file(), name, theirs, "your edit", own);
-        difference.lines().forEach(context.terminal()::say);
+                        "release " + current.release(),
+                        InputReader.describe(current.bytes()),
+                        "your edit",
+                        InputReader.describe(edited))
+                .lines()
+                .forEach(context.terminal()::say);
     }
 
     private void runEditor(Path local) throws IOException, InterruptedException {

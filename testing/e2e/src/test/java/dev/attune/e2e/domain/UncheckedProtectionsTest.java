@@ -75,7 +75,7 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
                 }),
                 row("typo", () -> git.commit("ann", FILE, "size: 1\npool:\n  size:7\n")),
                 row("matches-nothing", () -> git.commit("ann", FILE, "pool: {size: 500}\n")),
-                row("unprotected", () -> git.commit("ann", FILE.replace("app.", "app-eu."), "size: 500\n")),
+                row("unprotected", () -> git.commit("ann", FILE.replace("app.", "other."), "size: 500\n")),
                 row("secret-in-plaintext", () -> {
                     ok("set " + name + "/orders/app.yaml motto hidden --secret");
                     git.commit("ann", FILE, "size: 1\nmotto: other\n");

@@ -49,7 +49,7 @@ function showGuards(judgement: string, verdict: string): string {
 }
 
 test("a stage that failed before its guards had a verdict says why, and is not inconclusive", () => {
-  match(showGuards("FAILED", "INCONCLUSIVE"), /Stage 1.*Fail.*all its requests fail.*Stopped before a verdict/s);
+  match(showGuards("FAILED", "INCONCLUSIVE"), /Stage 1.*Fail.*all its requests fail.*Cut short/s);
   doesNotMatch(showGuards("FAILED", "INCONCLUSIVE"), /Inconclusive/);
   doesNotMatch(showGuards("FAILED", "REGRESSION"), /all its requests fail/);
   match(showGuards("UNDECIDED", "INCONCLUSIVE"), /Inconclusive/);

@@ -571,8 +571,8 @@ export const en = {
   advanced: "Advanced",
   released: "Released.",
   skipVote: "Do not ask the instances first",
-  pipelineOverwrites: (file: string, source: string) =>
-    `The next "attune apply" from ${source} overwrites this edit of ${file}. To keep it, commit it there too, or make an emergency release.`,
+  editOutsideSource: (file: string, source: string) =>
+    `An edit of ${file} stays until its source ${source} changes the same keys, or is applied with --self-heal. "attune environment pull" copies it there.`,
   intended: "Intended",
   intendedEffect: "The effect is intended, as with a maintenance page",
   intendedHelp:
@@ -991,6 +991,7 @@ export const en = {
   fail: "Fail",
   observing: "Observing",
   inconclusive: "Inconclusive",
+  cutShort: "Cut short",
   guardInterval: (lower: string, upper: string) => `Interval: ${lower} to ${upper}`,
   baseline: "Baseline",
   tooFewPoints: "Too few data points for a chart.",

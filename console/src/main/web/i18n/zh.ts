@@ -553,8 +553,8 @@ export const zh: Words = {
   advanced: "高级",
   released: "已发布。",
   skipVote: "不先征询实例",
-  pipelineOverwrites: (file, source) =>
-    `下次从 ${source} 执行 attune apply 会覆盖对 ${file} 的这次修改。要保留修改，请同时提交到该来源，或使用紧急发布。`,
+  editOutsideSource: (file, source) =>
+    `对 ${file} 的修改会一直保留，直到来源 ${source} 修改相同的配置项，或使用 --self-heal 执行。可用 attune environment pull 将修改写回来源。`,
   intended: "符合预期",
   intendedEffect: "该效果符合预期（例如维护页面）",
   intendedHelp:
@@ -944,6 +944,7 @@ export const zh: Words = {
   fail: "未通过",
   observing: "观察中",
   inconclusive: "无法判断",
+  cutShort: "提前结束",
   guardInterval: (lower, upper) => `区间：${lower} 至 ${upper}`,
   baseline: "基线",
   tooFewPoints: "数据点不足，无法绘图。",

@@ -13,14 +13,10 @@ interface Props {
   onChange: (checked: boolean) => void;
 }
 
-/** Warns that a pipeline will overwrite an ordinary release of the file. */
-export function OverwriteNotice({ file }: { file: Coordinate }) {
+/** Says that the file comes from a pipeline, whose source lacks the edit. */
+export function SourceNotice({ file }: { file: Coordinate }) {
   const source = useLive<FileSource>(`${filePath(file)}/source`, { cluster: file.cluster }, ONCE).value?.source;
-  return source ? (
-    <Notice tone="warning">
-      {t.pipelineOverwrites(file.file, source)} {checkPermission(file, "emergency")}
-    </Notice>
-  ) : null;
+  return source ? <Notice tone="idle">{t.editOutsideSource(file.file, source)}</Notice> : null;
 }
 
 /** Offers an emergency release to a user with that permission. */

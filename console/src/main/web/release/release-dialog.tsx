@@ -30,7 +30,7 @@ import { MissedVersions } from "./missed-versions";
 import { DEFAULT_PLAN, PlanFields, toPlan, type Plan } from "./plan";
 import { ReviewerFields } from "./reviewers";
 import { submitDrafts, toFileEdit, type Route } from "./submit";
-import { EmergencyField, OverwriteNotice } from "./emergency";
+import { EmergencyField, SourceNotice } from "./emergency";
 
 /** An operation that the server has planned and will carry out. The drafts only show its result. */
 interface PlannedOperation {
@@ -203,7 +203,7 @@ export function ReleaseDialog({
       />
 
       {!emergency &&
-        shown.map(({ file, base }) => base.release > 0 && <OverwriteNotice key={at.file(file)} file={file} />)}
+        shown.map(({ file, base }) => base.release > 0 && <SourceNotice key={at.file(file)} file={file} />)}
       <EmergencyField files={files} checked={emergency} onChange={setEmergency} />
       {!emergency && <PlanFields files={files} plan={plan} onChange={setPlan} policy={policy} />}
       {!emergency && (

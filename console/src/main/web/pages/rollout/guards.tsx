@@ -76,8 +76,7 @@ function GuardCards({ rollout, latest }: { rollout: Rollout; latest: Judged }) {
 
 function Verdict({ guard, stopped }: { guard: Guard; stopped: boolean }) {
   const status = verdictStatus(guard.verdict);
-  const { tone, label }: Status =
-    stopped && status.tone === "warning" ? { tone: "idle", label: t.testOutcomes.stopped } : status;
+  const { tone, label }: Status = stopped && status.tone === "warning" ? { tone: "idle", label: t.cutShort } : status;
   return (
     <Pill tone={tone} label={guard.change === undefined ? label : `${label}, ${formatChange(guard, guard.change)}`} />
   );

@@ -171,7 +171,7 @@ class ConsoleOperationsIT extends ConsoleFixture {
     }
 
     @Test
-    void emergencyWithoutApprovals_stopsThePipeline_andAPromotionUntilItIsOverridden(@TempDir Path home)
+    void emergencyWithoutApprovals_outlastsThePipeline_andStopsAPromotionUntilItIsOverridden(@TempDir Path home)
             throws Exception {
         Path source = home.resolve("config");
         Files.writeString(
@@ -181,9 +181,9 @@ class ConsoleOperationsIT extends ConsoleFixture {
         browser.open(file("fed"));
         setPool("0");
         browser.click("Review and release");
-        browser.sees("overwrites this edit of a.yaml");
+        browser.sees("An edit of a.yaml stays until");
         releaseInEmergency();
-        assertThat(pipeline.refused("", "apply", "fed", source.toString())).contains("emergency");
+        assertThat(pipeline.ok("", "apply", "fed", source.toString())).contains("No changes");
         awaitContent(file("fed"), "pool: 0\n");
 
         server.put("upstream", "shop", "a.yaml", "pool: 10\n");

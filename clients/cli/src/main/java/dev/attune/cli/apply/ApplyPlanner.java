@@ -183,11 +183,13 @@ public final class ApplyPlanner {
                 commit.newest());
     }
 
-    /** Returns the keys whose manual edits the source lacks and would keep, by file. Fails if a file cannot be compared. */
+    /** Returns the keys whose manual edits the source lacks and would keep, by file. Fails if a file is invalid. */
     public Map<Coordinate, List<String>> findManualEdits() {
         for (PlannedFile each :
                 compare(imported.files().entrySet().stream().map(this::describe).toList()))
-            if (each.drift().kind() == DriftState.REFUSED)
+            if (stoppedFiles.contains(each.path()))
+                terminal.say("Left out " + each.file() + ": " + each.drift().problem());
+            else if (each.drift().kind() == DriftState.REFUSED)
                 throw new AttuneException(
                         ErrorCode.FAILED_PRECONDITION,
                         "No file was changed. " + each.file() + ": "

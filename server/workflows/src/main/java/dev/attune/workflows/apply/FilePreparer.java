@@ -341,7 +341,11 @@ final class FilePreparer {
                 .flatMap(each -> KeyDiff.between(listValues(file, each), values).stream())
                 .map(KeyDiff.Entry::key)
                 .toList();
-        names.forEach(name -> target.compute(name, (key, value) -> values.get(key)));
+        for (String name : names) {
+            String value = values.get(name);
+            if (value == null) target.remove(name);
+            else target.put(name, value);
+        }
         return names;
     }
 

@@ -129,7 +129,11 @@ final class SourceMerge {
      */
     Document merge(Document base, Document current, UnaryOperator<KeySet> mayStay, boolean onlySecrets) {
         KeySet different = KeySet.between(source, current);
-        if (edited.isEmpty() || different.isEmpty()) return source;
+        // An edit that stays must not hide from later checks that the source's file was emptied.
+        boolean emptied = source.keys() != null
+                && wanted.size() == 1
+                && changed.keySet().stream().anyMatch(each -> !each.equals(TEXT));
+        if (edited.isEmpty() || different.isEmpty() || emptied) return source;
         boolean keyed = !different.isWholeFile();
         KeySet edits = mayStay.apply(keyed ? different.intersect(toKeys(edited)) : different);
         KeySet staying = keyed

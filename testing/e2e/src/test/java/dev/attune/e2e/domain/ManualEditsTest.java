@@ -49,6 +49,18 @@ final class ManualEditsTest extends SharedNodeFixture {
     }
 
     @Test
+    void emptiedFile_isRefused_althoughAnEditWouldStayInIt() throws Exception {
+        write("emptied/app.yaml", "a: 1\n");
+        ok("apply emptied/shop emptied");
+        ok("set emptied/shop/app.yaml b 2");
+        write("emptied/app.yaml", "");
+
+        assertThat(node.cli().runAsTyped("", "apply", "emptied/shop", "emptied").text())
+                .contains("empty-content");
+        assertThat(ok("get emptied/shop/app.yaml")).isEqualTo("a: 1\nb: 2\n");
+    }
+
+    @Test
     void sourceThatHasCaughtUp_isTheNewBase() throws Exception {
         put("adopt/shop/app.yaml", "a: 1\n");
         write("adopt/app.yaml", "a: 1\n");

@@ -57,7 +57,11 @@ final class AttuneExport implements SourceSystem.Reader {
             builder.note("These folders are read as applications, although they have no folder named default: "
                     + String.join(", ", hasDefault.keySet())
                     + ". Leave out other files with --exclude, or choose a subfolder (for git: --path).");
-        return finish(builder, manifest, null);
+        return finish(
+                builder,
+                manifest,
+                null,
+                manifest.form() != null && source.name().endsWith(".zip"));
     }
 
     /** Returns the path of the settings file; null if there is none. */
@@ -94,7 +98,7 @@ final class AttuneExport implements SourceSystem.Reader {
                         new EnvironmentBuilder.Place(application, Coordinate.DEFAULT_CLUSTER, builder.named(path)),
                         content);
         });
-        return finish(builder, manifest, application);
+        return finish(builder, manifest, application, false);
     }
 
     private static FolderManifest readManifest(String path, byte[] content, EnvironmentBuilder builder) {
@@ -104,14 +108,17 @@ final class AttuneExport implements SourceSystem.Reader {
         return manifest;
     }
 
+    /** @param complete whether the server has written the settings, and has thus left out only defaults */
     private static ImportedEnvironment finish(
-            EnvironmentBuilder builder, FolderManifest manifest, @Nullable String application) {
+            EnvironmentBuilder builder, FolderManifest manifest, @Nullable String application, boolean complete) {
         for (ExportManifest.OmittedRule rule : orEmpty(manifest.grayRules()))
             builder.skip(
                     rule.application() + "/" + rule.cluster() + "/" + rule.file(),
                     "canary rule " + rule.rule() + " is not part of an export (set it again with attune canary set)");
         Map<String, DesiredSettings> settings =
                 manifest.files() == null ? null : readSettings(manifest.files(), application, builder);
+        if (complete && settings != null)
+            settings.replaceAll((file, own) -> own.equals(DesiredSettings.UNCHANGED) ? DesiredSettings.DEFAULTS : own);
         ImportedEnvironment found = builder.build();
         return new ImportedEnvironment(
                 orEmpty(manifest.environment()),

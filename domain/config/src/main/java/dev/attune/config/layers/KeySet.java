@@ -103,7 +103,7 @@ public final class KeySet {
 
     /** Returns those keys whose {@link #names} are among these. */
     public KeySet retainNames(Collection<String> names) {
-        Set<String> wanted = Set.copyOf(names);
+        Set<String> wanted = new LinkedHashSet<>(names);
         return new KeySet(keys.stream().filter(each -> wanted.contains(toName(each))));
     }
 

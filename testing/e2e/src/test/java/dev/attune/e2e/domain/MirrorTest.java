@@ -193,6 +193,8 @@ final class MirrorTest extends SharedNodeFixture {
             assertThat(exits(10, mirror + " --verify"))
                     .contains("billing/east/db.properties: keys differ: pool")
                     .doesNotContain("orders/");
+            assertThat(ok(mirror)).contains("Keeps the manual edit of pool");
+            ok(mirror + " --self-heal");
 
             apollo.downFor = "infra";
             apollo.releases.remove("orders/default/db");

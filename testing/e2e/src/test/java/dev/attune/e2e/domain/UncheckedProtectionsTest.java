@@ -96,6 +96,8 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
                     ok(apply(name));
                     git.run("ann", "checkout", "-b", "stale", "HEAD~1");
                     git.commit("ann", FILE, "size: 3\n");
+                    // Only a shallow clone leaves the order in doubt.
+                    write(name + "/.git/shallow", Files.readString(git.path().resolve(".git/refs/heads/stale")));
                 }));
     }
 

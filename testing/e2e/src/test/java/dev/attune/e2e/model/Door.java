@@ -23,7 +23,7 @@ record Door(String checks, String before, String steps) {
             """
             agent, exec, diff, get, history, instances, list, application effective, application rules, application unused,
             application variables, application watch, canary list, change list, change show, environment commit, environment export,
-            environment rules, file impact, file search, file validate, rollout list, rollout show, rollout watch""",
+            environment pull, environment rules, file impact, file search, file validate, rollout list, rollout show, rollout watch""",
             "They prepare a write for a door, or act on one that has passed it",
             """
             change approve, change close, change create, change reject, change reopen, change submit, environment prune, restart, rollout abort,

@@ -502,7 +502,7 @@ export interface components {
             target?: string;
             secret: boolean;
             environmentSpecific: boolean;
-            /** @description Why a promotion copies it only if its keys select it: always-differed, changed-in-target, changed-in-both, history-incomplete or own-profile. */
+            /** @description Why a promotion copies it only if its keys select it: always-differed, changed-in-target, changed-in-both, names-source, history-incomplete or own-profile. */
             kept?: string;
         };
         ConfigEvent: {

@@ -732,6 +732,7 @@ export const en = {
     "changed-in-target": "Changed only in the target",
     "changed-in-both": "Changed in both environments",
     "history-incomplete": "Its history is no longer complete",
+    "names-source": "Names its own environment",
     "own-profile": "Belongs to the source's own profile",
   },
   selectKeysToPromote: "All these keys stay. Select those that you want to copy.",

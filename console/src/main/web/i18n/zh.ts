@@ -701,6 +701,7 @@ export const zh: Words = {
     "changed-in-target": "仅在目标环境中修改过",
     "changed-in-both": "两个环境中都修改过",
     "history-incomplete": "历史记录已不完整",
+    "names-source": "值中含有源环境的名称",
     "own-profile": "属于源环境自己的 profile",
   },
   selectKeysToPromote: "这些配置项都会保留。请勾选要复制的配置项。",

@@ -17,5 +17,5 @@ public record ComparedKey(
         boolean secret,
         boolean environmentSpecific,
         @JsonPropertyDescription(
-                        "Why a promotion copies it only if its keys select it: always-differed, changed-in-target, changed-in-both, history-incomplete or own-profile.")
+                        "Why a promotion copies it only if its keys select it: always-differed, changed-in-target, changed-in-both, names-source, history-incomplete or own-profile.")
                 @Nullable String kept) {}

@@ -7,6 +7,8 @@ public enum KeepReason {
     ALWAYS_DIFFERED,
     CHANGED_IN_TARGET,
     CHANGED_IN_BOTH,
+    /** The source's value is a name or an address with the name of its environment, and the target's is not. */
+    NAMES_SOURCE,
     /** The releases that would tell are deleted, or too far back. */
     HISTORY_INCOMPLETE,
     /** The file is for the source's own profile, and the target has none for its profile. */

@@ -48,6 +48,7 @@ import dev.attune.services.secrets.Secrets;
 import dev.attune.workflows.promotion.FilePairReader.Side;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,6 +56,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -177,9 +179,15 @@ final class FileComparison {
                 .collect(Collectors.toSet());
         Predicate<String> compared =
                 promotion == null ? null : key -> !secretKeys.contains(key) && !environmentKeys.matchesAnySpelling(key);
-        Map<String, KeepReason> kept = new ChangeFinder(
-                        new FileHistory(store, source, compared), new FileHistory(store, target, compared))
-                .findKept(units);
+        Map<String, KeepReason> kept = new LinkedHashMap<>(
+                new ChangeFinder(new FileHistory(store, source, compared), new FileHistory(store, target, compared))
+                        .findKept(units));
+        // In a source that began as a copy of the target, the history takes its own database for a change.
+        Pattern name =
+                Pattern.compile("(?i)(?<![a-z])" + Pattern.quote(source.file().environment()) + "(?![a-z])");
+        for (KeyDifference each : differences)
+            if (isAddressWith(name, each.source()) && !isAddressWith(name, each.target()))
+                kept.putIfAbsent(toUnit(each), KeepReason.NAMES_SOURCE);
         KeyPatterns contested = new KeyPatterns(protectedKeys.stream()
                 .map(key -> promotion == null || key.equals(target.file().file())
                         ? KeyPatterns.WHOLE_FILE
@@ -187,6 +195,13 @@ final class FileComparison {
                 .toList());
         return Maps.filterEntries(
                 kept, each -> each.getValue() == KeepReason.ALWAYS_DIFFERED || !contested.matches(each.getKey()));
+    }
+
+    private static boolean isAddressWith(Pattern name, KeyOutline.@Nullable Entry entry) {
+        return entry != null
+                && !isSecret(entry)
+                && !entry.value().contains(" ")
+                && name.matcher(entry.value()).find();
     }
 
     private String toUnit(KeyDifference difference) {

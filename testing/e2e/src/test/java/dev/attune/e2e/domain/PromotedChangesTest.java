@@ -50,6 +50,18 @@ final class PromotedChangesTest extends SharedNodeFixture {
     }
 
     @Test
+    void valueThatNamesTheSource_staysInACopyOfTheTarget() {
+        String copied = "url: db.internal\nmotto: none\nwater: none\n";
+        put(prod + "/a.yaml", copied);
+        put(qa + "/a.yaml", copied);
+        put(qa + "/a.yaml", "url: db.QA.internal\nmotto: ask qa\nwater: aqa\nmail: qa2-mail\n");
+
+        assertThat(promote(" prod")).contains("skipped url: names its own environment", "skipped mail: names");
+
+        assertThat(ok("get " + prod + "/a.yaml")).isEqualTo("url: db.internal\nmotto: ask qa\nwater: aqa\n");
+    }
+
+    @Test
     void hotFix_stays_evenWithAValueThatTheSourceOnceHad() {
         put(qa + "/a.yaml", "on: false\npool: 8\nn: 1\n");
         promote(" prod");

@@ -75,6 +75,7 @@ public final class ComparisonText {
                         case "changed-in-target" -> "changed in " + target;
                         case "changed-in-both" -> "changed in both environments";
                         case "history-incomplete" -> "the retained releases do not show who changed it";
+                        case "names-source" -> "names its own environment";
                         case "own-profile" -> target + " has no file for its own profile";
                         default -> "has always differed";
                     } + "; to copy it, name the file and --key" + (key.key().equals("*") ? " '*'" : "");

@@ -94,13 +94,6 @@ public final class EditProtection {
         return warnings;
     }
 
-    /** Returns the keys at which {@link #check} may refuse a write. The name of the file stands for all of it. */
-    public List<String> listContested(Candidate write) {
-        List<String> names = new ArrayList<>(edits.find(write).listNames());
-        listCurrentValues(write.file).forEach(each -> names.add(each.key()));
-        return names;
-    }
-
     /**
      * Returns the keys in which a source repeats a stopped edit, and the emergency values that it may undo. Their current values are no manual edits
      * that stay. The name of the file stands for all its keys.

@@ -1,5 +1,6 @@
 package dev.attune.workflows.promotion;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import dev.attune.access.FilePermissions;
 import dev.attune.access.Verb;
@@ -56,6 +57,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -155,19 +157,23 @@ final class FileComparison {
                 : environmentKeys.patterns().contains("*");
     }
 
-    /** Returns the keys that the source would be refused at, because they were stopped or have an emergency value. */
-    List<String> listProtected(EditProtection protection) {
+    /** Returns the keys in which the source repeats a stopped edit, and the emergency values that an override names. A wildcard selects none. */
+    List<String> listProtected(EditProtection protection, List<String> overrides) {
         if (from == null || to == null) return List.of();
-        return protection.listContested(new EditProtection.Candidate(
-                target.file(), from.format(), to.bytes(), from.bytes(), SecretAliases.NONE));
+        return protection.listDisputed(
+                new EditProtection.Candidate(
+                        target.file(), from.format(), to.bytes(), from.bytes(), SecretAliases.NONE),
+                overrides.stream().filter(each -> !each.equals("*")).toList());
     }
 
     /**
      * Returns the differences that are no changes of the source, by their {@link #toUnit unit}.
      *
      * @param protectedKeys count as changes if they were ever the same, so that their protection decides
+     * @param inherited returns the same for the base files of a profile's file
      */
-    Map<String, KeepReason> findKept(KeyspaceClient store, List<String> protectedKeys) {
+    Map<String, KeepReason> findKept(
+            KeyspaceClient store, List<String> protectedKeys, Supplier<Map<String, KeepReason>> inherited) {
         if (from == null || isEnvironmentSpecific()) return Map.of();
         List<String> units = promotion == null
                 ? List.of(KeyPatterns.WHOLE_FILE)
@@ -188,6 +194,16 @@ final class FileComparison {
         for (KeyDifference each : differences)
             if (isAddressWith(name, each.source()) && !isAddressWith(name, each.target()))
                 kept.putIfAbsent(toUnit(each), KeepReason.NAMES_SOURCE);
+        // A new key of a profile would hide the value that the target has for all profiles.
+        Supplier<Map<String, KeepReason>> bases = Suppliers.memoize(inherited::get);
+        for (KeyDifference each : differences) {
+            String unit = FileHistory.toUnit(target.file().file(), each.key());
+            KeepReason hidden = each.target() != null || kept.containsKey(toUnit(each))
+                    ? null
+                    : kept.getOrDefault(unit, bases.get().get(unit));
+            if (hidden != null)
+                kept.put(toUnit(each), hidden == KeepReason.CHANGED_IN_TARGET ? KeepReason.CHANGED_IN_BOTH : hidden);
+        }
         KeyPatterns contested = new KeyPatterns(protectedKeys.stream()
                 .map(key -> promotion == null || key.equals(target.file().file())
                         ? KeyPatterns.WHOLE_FILE

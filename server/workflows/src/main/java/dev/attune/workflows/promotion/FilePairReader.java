@@ -95,6 +95,13 @@ final class FilePairReader {
         return readSide(caller, pairs, file, release, ReadLevel.STALE);
     }
 
+    /** Returns a file that exists and that the caller may read, from this node's state. */
+    Optional<Side> readCurrent(Principal caller, FilePairing pairs, Coordinate file) {
+        if (!caller.rights().allows(Verb.READ, file)) return Optional.empty();
+        return findCurrent(caller, file)
+                .map(view -> readRelease(caller, pairs, file, view.release().number()));
+    }
+
     /** Returns the current release of a file, from this node's state. */
     Optional<FileView> findCurrent(Principal caller, Coordinate file) {
         try {

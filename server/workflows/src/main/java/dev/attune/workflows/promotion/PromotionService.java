@@ -51,6 +51,7 @@ import dev.attune.workflows.apply.FileRollout;
 import dev.attune.workflows.apply.SourceRollouts;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +109,10 @@ public final class PromotionService {
             FileComparison comparison = new FileComparison(source, target, secrets, resolver, caller.rights());
             comparison.warnOfMovedWildcards();
             if (comparison.kind() != DifferenceKind.EQUAL)
-                different.add(countSize(comparison.describe(comparison.findKept(store, List.of())), size));
+                different.add(countSize(
+                        comparison.describe(comparison.findKept(
+                                store, List.of(), () -> findKeptInBases(caller, pairs, target.file()))),
+                        size));
         });
         return new CompareResponse(scope.from(), scope.to(), count - different.size(), different);
     }
@@ -213,6 +217,20 @@ public final class PromotionService {
         return comparison.lacksAny(rollout.findKeys(), new KeyPatterns(orEmpty(request.keys())));
     }
 
+    /** Returns the differences that stay in the files which a profile's file overrides, as far as the caller may read them. */
+    private Map<String, KeepReason> findKeptInBases(Principal caller, FilePairing pairs, Coordinate file) {
+        Map<String, KeepReason> kept = new HashMap<>();
+        for (String name : pairs.listBases(file)) {
+            Coordinate base = new Coordinate(file.environment(), file.application(), file.cluster(), name);
+            reader.readCurrent(caller, pairs, pairs.toSource(base))
+                    .ifPresent(source -> reader.readCurrent(caller, pairs, base)
+                            .ifPresent(target -> new FileComparison(source, target, secrets, resolver, caller.rights())
+                                    .findKept(store, List.of(), Map::of)
+                                    .forEach(kept::putIfAbsent)));
+        }
+        return kept;
+    }
+
     private PromotionPlan plan(
             Principal caller,
             FilePairing pairs,
@@ -238,7 +256,10 @@ public final class PromotionService {
                             request,
                             write -> protection.check(write, orEmpty(request.undoEmergency())),
                             mergesIntoRollouts(request) ? earlier.findKeys(target.file()) : KeySet.NONE,
-                            comparison.findKept(store, comparison.listProtected(protection))));
+                            comparison.findKept(
+                                    store,
+                                    comparison.listProtected(protection, orEmpty(request.undoEmergency())),
+                                    () -> findKeptInBases(caller, pairs, target.file()))));
             if (plan.put() != null) {
                 caller.require(target.file(), Verb.EDIT);
                 requireAccepted(caller, source, request);

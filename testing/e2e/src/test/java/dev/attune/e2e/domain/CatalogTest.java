@@ -1,6 +1,7 @@
 package dev.attune.e2e.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.attune.e2e.cluster.InProcessCli;
 import org.junit.jupiter.api.Test;
@@ -93,6 +94,7 @@ final class CatalogTest extends SharedNodeFixture {
         ok(
                 node.as("approver", "publisher"),
                 "change approve moved " + changes("moved", "REVIEW").get(0));
+        await().until(() -> changes("moved", "RELEASING").isEmpty());
 
         assertThat(ok("application rename moved/pay billing")).contains("match nothing: grant to group payers.");
         assertThat(ok("application rules moved/billing"))

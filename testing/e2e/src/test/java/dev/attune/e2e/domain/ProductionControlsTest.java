@@ -318,14 +318,15 @@ final class ProductionControlsTest extends SharedNodeFixture {
     }
 
     @Test
-    void emergencyRelease_stopsAPromotion_untilSomebodyDecides() {
+    void emergencyRelease_outlastsAPromotion_untilSomebodyDecides() {
         for (String environment : List.of("s15", "p15"))
             put(environment + "/shop/a.properties", "checkout=on\nsize=1\n");
         ok("environment settings p15 --approvals 1");
         ok("set p15/shop/a.properties checkout off --emergency -m outage");
         ok("set s15/shop/a.properties size 2");
 
-        assertThat(exits(1, "promote s15 p15")).contains("--undo-emergency checkout");
+        assertThat(ok("promote s15 p15 --dry-run")).contains("skipped checkout");
+        assertThat(exits(1, "promote s15/shop/a.properties p15 --key checkout")).contains("--undo-emergency checkout");
         ok("promote s15/shop/a.properties p15 --key size --dry-run");
         ok("promote s15 p15 --undo-emergency checkout");
 

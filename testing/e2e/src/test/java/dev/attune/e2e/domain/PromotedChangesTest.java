@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.e2e.cluster.InProcessCli;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +60,49 @@ final class PromotedChangesTest extends SharedNodeFixture {
         assertThat(promote(" prod")).contains("skipped url: names its own environment", "skipped mail: names");
 
         assertThat(ok("get " + prod + "/a.yaml")).isEqualTo("url: db.internal\nmotto: ask qa\nwater: aqa\n");
+    }
+
+    @Test
+    void emergencyValue_stays_andHoldsNothingBack() {
+        put(qa + "/a.yaml", "retries: 3\npool: 8\n");
+        promote(" prod");
+        ok("set " + prod + "/a.yaml retries 9 --emergency -m outage");
+        ok("set " + qa + "/a.yaml pool 20");
+
+        assertThat(promote(" prod --dry-run --undo-emergency *")).contains("skipped retries");
+        assertThat(promote(" prod")).contains("skipped retries: changed in prod");
+        assertThat(ok("get " + prod + "/a.yaml")).isEqualTo("retries: 9\npool: 20\n");
+
+        assertThat(refused("/a.yaml prod --key retries")).contains("--undo-emergency retries");
+        promote(" prod --undo-emergency retries");
+        assertThat(ok("get " + prod + "/a.yaml retries")).isEqualTo("3\n");
+    }
+
+    @Test
+    void newKeyOfAProfile_hidesNoHotFixOfTheBaseFile() {
+        for (String application : List.of(qa, prod))
+            put(application + "/application.yml", "limit: 5\ntags: [a]\npool: 1\n");
+        put(qa + "/application-qa.yml", "own: 1\n");
+        put(prod + "/application-prod.yml", "own: 1\n");
+        put(prod + "/application.yml", "limit: 77\ntags: [a, hot]\npool: 1\n");
+        put(qa + "/application-qa.yml", "own: 1\nlimit: 8\ntags: [a, c]\npool: 2\n");
+
+        assertThat(promote("/application-qa.yml prod")).contains("skipped limit: changed in both");
+
+        assertThat(ok("get " + prod + "/application-prod.yml")).isEqualTo("own: 1\npool: 2\n");
+    }
+
+    @Test
+    void newKeyOfAProfilesDocument_hidesNoHotFix() {
+        String profile = "---\nspring.config.activate.on-profile: eu\nown: 1\n";
+        put(qa + "/a.yaml", "limit: 5\npool: 1\n" + profile);
+        promote(" prod");
+        put(prod + "/a.yaml", "limit: 77\npool: 1\n" + profile);
+        put(qa + "/a.yaml", "limit: 5\npool: 1\n" + profile + "limit: 8\npool: 2\n");
+
+        promote(" prod");
+
+        assertThat(ok("get " + prod + "/a.yaml")).isEqualTo("limit: 77\npool: 1\n" + profile + "pool: 2\n");
     }
 
     @Test

@@ -50,7 +50,7 @@ final class ChangeScheduler {
     Change releaseApproved(String environment, Change approved) {
         Supplier<StoredChange> change = () -> stored.read(environment, approved.id());
         try {
-            return releases.release(change, approved.author() + " (scheduled)").result();
+            return releases.release(change, approved.author()).result();
         } catch (AttuneException e) {
             StoredChange held = change.get();
             // The leader retries a release that has to wait.

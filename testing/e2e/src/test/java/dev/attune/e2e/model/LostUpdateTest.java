@@ -33,8 +33,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two users change every editable thing at once, through REST and through the CLI. Neither may undo the other's change unawares. */
@@ -303,12 +301,26 @@ class LostUpdateTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
     void editor_showsBothValues_butNoNewSecret() {
         assertThat(editWhileBobSets("a: 2", "3")).contains("-a: 3", "+a: 2", "is saved in");
         assertThat(editWhileBobSets("a: \"{secret}hush\"", "4"))
                 .contains("-a: 4", "(new secret)", "is saved in")
                 .doesNotContain("hush");
+    }
+
+    @Test
+    void editor_keepsAnEditOfAnotherKey() {
+        ann.ok("", "put", "test/shop/both.yaml", "--text", "a: 1\nb: 1\n");
+        proxy.beforeNextWrite(() -> bob.ok("", "set", "test/shop/both.yaml", "b", "2"));
+
+        ProcessResult result = ann.runWith(
+                Map.of("EDITOR", "printf 'a: 2\\nb: 1\\n' >", "TMPDIR", home.toString()),
+                "",
+                "edit",
+                "test/shop/both.yaml");
+
+        assertThat(result.code()).as(result.text()).isZero();
+        assertThat(ann.ok("", "get", "test/shop/both.yaml")).isEqualTo("a: 2\nb: 2\n");
     }
 
     private String editWhileBobSets(String content, String value) {

@@ -22,7 +22,11 @@ import dev.attune.cli.command.support.UnifiedDiff;
 import dev.attune.cli.output.ApiResponse;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.process.Editor;
+import dev.attune.config.format.Document;
+import dev.attune.config.format.Format;
+import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.layers.KeyMerge;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -36,6 +40,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -100,9 +105,9 @@ public final class EditCommand extends BaseCommand {
                 throw new IllegalArgumentException(
                         "the edited file is empty (expected: a content; attune put --text '' empties a file)");
             try {
-                return release(file, edited, original.release());
+                return releaseOrMerge(file, original, edited);
             } catch (AttuneException e) {
-                if (e.code() == ErrorCode.CONFLICT) showConflict(file, original, edited);
+
                 if (e.code() != ErrorCode.INVALID_ARGUMENT
                         || !context.terminal().interactive()) throw e;
                 context.terminal().say("attune: " + ApiWords.describeError(String.valueOf(e.getMessage())));
@@ -111,18 +116,34 @@ public final class EditCommand extends BaseCommand {
         }
     }
 
-    private void showConflict(Coordinate file, FileApi.Content original, byte[] edited) {
-        FileApi.Content current =
-                new FileApi(context.client()).findContent(file).orElse(original);
-        if (current.release() == original.release()) return;
-        UnifiedDiff.ofFile(
-                        file.file(),
-                        "release " + current.release(),
-                        InputReader.describe(current.bytes()),
-                        "your edit",
-                        InputReader.describe(edited))
-                .lines()
-                .forEach(context.terminal()::say);
+    /** Keeps the edits of other keys that somebody has released meanwhile, and shows both values of a conflict. */
+    private int releaseOrMerge(Coordinate file, FileApi.Content original, byte[] edited)
+            throws IOException, InterruptedException {
+        try {
+            return release(file, edited, original.release());
+        } catch (AttuneException e) {
+            if (e.code() != ErrorCode.CONFLICT) throw e;
+            FileApi.Content current =
+                    new FileApi(context.client()).findContent(file).orElse(original);
+            if (current.release() == original.release()) throw e;
+            Optional<Bytes> merged =
+                    KeyMerge.merge(parse(file, original.bytes()), parse(file, edited), parse(file, current.bytes()));
+            if (merged.isPresent())
+                return releaseOrMerge(file, current, merged.get().unsafeArray());
+            UnifiedDiff.ofFile(
+                            file.file(),
+                            "release " + current.release(),
+                            InputReader.describe(current.bytes()),
+                            "your edit",
+                            InputReader.describe(edited))
+                    .lines()
+                    .forEach(context.terminal()::say);
+            throw e;
+        }
+    }
+
+    private static Document parse(Coordinate file, byte[] content) {
+        return Document.storedOrBinary(file.file(), Format.of(file.file()), Bytes.wrap(content), ParseLimits.DEFAULT);
     }
 
     private void runEditor(Path local) throws IOException, InterruptedException {

@@ -1,7 +1,6 @@
 package dev.attune.rollout.record;
 
 import dev.attune.model.kv.KeyValue;
-import dev.attune.rollout.plan.RolloutKind;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -52,11 +51,6 @@ public record Rollout(RolloutRecord record, long recordRevision, SortedMap<Insta
                                 .map(Target::progress)
                                 .anyMatch(each ->
                                         each.dropped() || !each.placement().isOriginal()));
-    }
-
-    /** Returns whether a doubtful failure of a canary would lead to a second test. */
-    public boolean allowsSecondTest() {
-        return record.kind() == RolloutKind.PROTECTED_WRITE && !record.isSecondTest() && !hasRestarts();
     }
 
     /** Returns whether a target has started with the release, or waits for its restart. */

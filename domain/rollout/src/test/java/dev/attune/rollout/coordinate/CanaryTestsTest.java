@@ -128,7 +128,7 @@ final class CanaryTestsTest {
         say(VerdictCause.WELL);
 
         assertThat(applyCanary()).isNotEqualTo(first);
-        assertThat(scene.rollout().allowsSecondTest()).isTrue();
+        assertThat(scene.record().isSecondTest()).isFalse();
     }
 
     @Test

@@ -842,6 +842,9 @@ export interface components {
             kept?: {
                 [key: string]: string[];
             };
+            overwritten?: {
+                [key: string]: string[];
+            };
             onlyRecorded?: string[];
             stopped?: string[];
         };

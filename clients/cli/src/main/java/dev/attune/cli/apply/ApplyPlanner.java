@@ -11,6 +11,7 @@ import dev.attune.api.apply.DryRunRequest;
 import dev.attune.api.apply.DryRunResponse;
 import dev.attune.api.apply.FileDrift;
 import dev.attune.api.apply.FileProblem;
+import dev.attune.api.apply.FileSource;
 import dev.attune.api.apply.ManagedPath;
 import dev.attune.api.apply.SourceRollout;
 import dev.attune.api.apply.SourceState;
@@ -23,6 +24,7 @@ import dev.attune.cli.output.Progress;
 import dev.attune.cli.output.Terminal;
 import dev.attune.config.edit.TypoFinder;
 import dev.attune.config.format.Format;
+import dev.attune.config.layers.KeySet;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -43,6 +45,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,6 +69,7 @@ public final class ApplyPlanner {
     private final List<String> forget = new ArrayList<>();
     private final Map<Long, SourceRollout> rollouts = new TreeMap<>();
     private final Map<Coordinate, List<String>> kept = new LinkedHashMap<>();
+    private final Map<String, List<String>> overwritten = new HashMap<>();
     private final Set<String> onlyRecorded = new HashSet<>();
     private final List<DesiredFile> recorded = new ArrayList<>();
     private final Set<String> stoppedFiles = new HashSet<>();
@@ -183,18 +187,75 @@ public final class ApplyPlanner {
                 commit.newest());
     }
 
-    /** Returns the keys whose manual edits the source lacks and would keep, by file. Fails if a file is invalid. */
-    public Map<Coordinate, List<String>> findManualEdits() {
-        for (PlannedFile each :
-                compare(imported.files().entrySet().stream().map(this::describe).toList()))
-            if (stoppedFiles.contains(each.path()))
-                terminal.say("Left out " + each.file() + ": " + each.drift().problem());
-            else if (each.drift().kind() == DriftState.REFUSED)
-                throw new AttuneException(
-                        ErrorCode.FAILED_PRECONDITION,
-                        "No file was changed. " + each.file() + ": "
-                                + each.drift().problem());
-        return kept;
+    /**
+     * Keys of a file whose values belong into the source. The name of the whole file is empty.
+     *
+     * @param target the file in the source, which may have renamed it
+     */
+    public record Edit(Coordinate file, Coordinate target, List<String> keys) {}
+
+    /** Returns the manual edits that the source lacks, except the ordinary ones of keys that it has changed too. */
+    public List<Edit> findManualEdits(Consumer<String> leftOut) {
+        SourceState state = source.read();
+        emergencies = Set.copyOf(ApiValues.orEmpty(state.emergencies()));
+        List<PlannedFile> files =
+                compare(imported.files().entrySet().stream().map(this::describe).toList());
+        if (!stoppedFiles.isEmpty()) {
+            // A refusal hides the other edits of its file.
+            undoEmergency = List.of("*");
+            files = compare(
+                    imported.files().entrySet().stream().map(this::describe).toList());
+        }
+        List<Edit> edits = new ArrayList<>();
+        Set<String> absent = new TreeSet<>();
+        state.files().forEach(each -> absent.add(each.path()));
+        for (PlannedFile each : files) {
+            absent.remove(each.path());
+            List<String> keys = new ArrayList<>(kept.getOrDefault(each.file(), List.of()));
+            if (stoppedFiles.contains(each.path())) {
+                FileSource protection = readProtection(each);
+                keys.addAll(toEdits(each, protection.emergencyKeys()));
+                keys.addAll(toEdits(each, protection.rollbackKeys()));
+            }
+            if (each.drift().kind() == DriftState.REFUSED)
+                leftOut.accept(each.file() + ": " + each.drift().problem());
+            else if (!keys.isEmpty() && each.drift().base() != 0) edits.add(new Edit(each.file(), each.file(), keys));
+        }
+        for (PlannedFile each : compare(absent.stream().map(this::deletion).toList())) {
+            List<String> edited = overwritten.get(each.path());
+            if (edited == null) continue;
+            RemovedFile removed = RemovedFile.find(each, files);
+            PlannedFile successor = removed.successor();
+            List<String> keys = removed.selectLost(edited);
+            if (successor == null || keys.isEmpty()) continue;
+            if (removed.isRenamed()) edits.add(new Edit(each.file(), successor.file(), keys));
+            else
+                leftOut.accept(
+                        each.file() + ": the source lacks this file, so copy the edit of " + name(keys) + " by hand");
+        }
+        return edits;
+    }
+
+    private FileSource readProtection(PlannedFile file) {
+        return emergencies.contains(file.path())
+                ? source.readProtection(file.file())
+                : new FileSource(null, null, List.of(), null);
+    }
+
+    /** Returns protected keys as the names of edits, of which that of the whole file is empty. */
+    private static List<String> toEdits(PlannedFile file, @Nullable List<String> keys) {
+        return KeySet.ofNames(ApiValues.orEmpty(keys)).names().stream()
+                .map(key -> key.equals(file.file().file()) ? "" : key)
+                .toList();
+    }
+
+    private static String name(List<String> keys) {
+        return KeySet.ofNames(keys).toString();
+    }
+
+    private void holdBack(PlannedFile file, String problem) {
+        problems.add(new FileProblem(file.path(), problem));
+        stoppedFiles.add(file.path());
     }
 
     /** Leaves out the applications that have a stopped edit, and those that need one of their files. */
@@ -252,6 +313,7 @@ public final class ApplyPlanner {
                         forget,
                         rollouts.values(),
                         kept.keySet(),
+                        overwritten.keySet(),
                         onlyRecorded,
                         recorded,
                         stoppedFiles)
@@ -271,9 +333,7 @@ public final class ApplyPlanner {
                     && (!emergencies.contains(each.path()) || kept.containsKey(each.file()));
             if (!known && each.drift().kind() == DriftState.SAME) adopt.add(managed);
             String other = each.drift().source();
-            if (!other.isEmpty() && !other.equals(source.name()))
-                notes.add("Files of source " + other + " move to source " + source.name()
-                        + ". If both are the same source, use --source " + other + ".");
+            if (!other.isEmpty() && !other.equals(source.name())) takeOver(each, other);
             add(each);
         }
         for (PlannedFile each : differing)
@@ -282,6 +342,25 @@ public final class ApplyPlanner {
                             warnings.add(WarningCode.TYPO.with(warning).about(each.path())));
         planDeletions(absent, prune);
         if (imported.settings() == null) PublicFileInference.apply(differing, notes);
+    }
+
+    private void takeOver(PlannedFile file, String other) {
+        boolean first = notes.add("Files of source " + other + " move to source " + source.name()
+                + ". If both are the same source, use --source " + other + ".");
+        if (first)
+            source.findNamesake(other).ifPresent(environment -> {
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION,
+                        "Nothing was applied: the folder is named after environment " + environment + ", and "
+                                + source.environment() + " has another source. If that is intended, add --source "
+                                + other);
+            });
+        List<String> keys = overwritten.get(file.path());
+        if (keys != null && !selfHeal && !undoEmergency.contains("*"))
+            holdBack(
+                    file,
+                    "A new source would overwrite the manual edit of " + name(keys)
+                            + " (expected: the same value in the source, or --self-heal)");
     }
 
     private DesiredFile describe(Map.Entry<Coordinate, byte[]> file) {
@@ -327,8 +406,44 @@ public final class ApplyPlanner {
             Optional<String> reason = imported.leavesOut(managed.origin())
                     ? Optional.of("the source has " + managed.origin() + ", which was not read")
                     : prune.findReasonToKeep(managed);
-            reason.ifPresentOrElse(why -> notes.add(each.path() + " is kept: " + why + "."), () -> add(each));
+            reason.ifPresentOrElse(why -> notes.add(each.path() + " is kept: " + why + "."), () -> prune(each));
         }
+    }
+
+    /** A deletion takes back no emergency value, and a rename no manual edit. */
+    private void prune(PlannedFile file) {
+        add(file);
+        if (file.drift().kind() != DriftState.DELETED) return;
+        FileSource protection = readProtection(file);
+        List<String> urgent = toEdits(file, protection.emergencyKeys());
+        List<String> edited = overwritten.getOrDefault(file.path(), List.of());
+        if (urgent.isEmpty() && edited.isEmpty()) return;
+        RemovedFile removed = RemovedFile.find(file, differing);
+        List<String> lost = new ArrayList<>(removed.selectLost(edited));
+        if (!lost.isEmpty())
+            notes.add(DriftResponse.OVERWRITES + name(lost) + " in " + file.path() + ", which is deleted.");
+        if (undoEmergency.contains("*")) return;
+        // The server refuses a new file that repeats what was rolled back.
+        lost.removeAll(toEdits(file, protection.rollbackKeys()));
+        lost.removeAll(urgent);
+        List<String> allowed = KeySet.ofNames(undoEmergency).names();
+        List<String> undone = removed.selectLost(urgent).stream()
+                .map(key -> key.isEmpty() ? file.file().file() : key)
+                .filter(key -> !allowed.contains(key))
+                .toList();
+        String pull = removed.successor() == null
+                ? "the file in the source"
+                : "attune environment pull if the file was renamed";
+        if (!undone.isEmpty())
+            holdBack(
+                    file,
+                    "The deletion would undo the emergency release of " + name(undone) + " (expected: " + pull
+                            + ", or --undo-emergency " + (undone.size() == 1 ? undone.get(0) : "KEY") + ")");
+        if (!lost.isEmpty() && removed.successor() != null && !selfHeal)
+            holdBack(
+                    file,
+                    "The deletion would drop the manual edit of " + name(lost) + " (expected: " + pull
+                            + ", or --self-heal)");
     }
 
     private void add(PlannedFile file) {
@@ -364,6 +479,7 @@ public final class ApplyPlanner {
                 notes.addAll(ApiValues.orEmpty(response.notes()));
                 if (response.kept() != null)
                     response.kept().forEach((path, keys) -> kept.put(toCoordinate(path), keys));
+                if (response.overwritten() != null) overwritten.putAll(response.overwritten());
                 onlyRecorded.addAll(ApiValues.orEmpty(response.onlyRecorded()));
                 stoppedFiles.addAll(ApiValues.orEmpty(response.stopped()));
                 Iterator<FileDrift> drifts = response.files().iterator();

@@ -47,13 +47,15 @@ public record CommitOrder(GitCheckout checkout, Map<String, String> environment,
                         requireAllowed(name(commit) + " is older than", last, "Apply the newest commit")));
                 return new Result(null, true);
             }
-            if (!ancestry.isShallow()) {
+            if (!ancestry.mayHide(last)) {
                 warnings.accept(WarningCode.COMMIT_OLDER.with(
                         requireAllowed("the history of " + name(commit) + " lacks", last, "Merge that commit")));
                 return new Result(commit, false);
             }
             warnings.accept(describeUnknownOrder(name(commit), last, " Use a full clone of the current branch."));
-            return new Result(commit, false);
+            // The next job of the applied branch need not follow a commit of another one.
+            boolean aside = !allowOlder && !newest.isEmpty() && !commit.branch().equals(last.branch());
+            return aside ? Result.NONE : new Result(commit, false);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.attune.api.apply.DriftResponse;
 import dev.attune.api.apply.DriftState;
 import dev.attune.api.apply.DryRunRequest;
 import dev.attune.api.apply.DryRunResponse;
+import dev.attune.api.apply.FileSource;
 import dev.attune.api.apply.SourceChange;
 import dev.attune.api.apply.SourceChangeRequest;
 import dev.attune.api.apply.SourceState;
@@ -17,6 +18,7 @@ import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.apply.WithdrawnChanges;
 import dev.attune.api.changes.ChangeInfo;
 import dev.attune.api.changes.ChangeList;
+import dev.attune.api.files.EnvironmentList;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
@@ -25,18 +27,22 @@ import dev.attune.config.change.CommitAuthors;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Digests;
 import dev.attune.model.config.Names;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The routes of one source. */
 public final class SourceClient {
     private static final int CHANGES_PER_PAGE = 20;
     private static final int PAGES_MAX = 25;
+    private static final Pattern NAME_SUFFIX = Pattern.compile("-[0-9a-f]{8}$");
 
     private final ApiClient client;
     private final String environment;
@@ -89,6 +95,22 @@ public final class SourceClient {
             if (e.code() != ErrorCode.NOT_FOUND) throw e;
             throw new AttuneException(e.code(), "The token may not read environment " + environment + ".", e);
         }
+    }
+
+    /** Returns the other environment after which this source's location is named, unless another source has the same name. */
+    Optional<String> findNamesake(String otherSource) {
+        String folder = NAME_SUFFIX.matcher(name).replaceFirst("");
+        if (folder.equals(name)
+                || folder.equals(environment)
+                || folder.equals(NAME_SUFFIX.matcher(otherSource).replaceFirst(""))) return Optional.empty();
+        List<String> all =
+                client.get(ApiPath.of("envs"), EnvironmentList.class).body().environments();
+        return Optional.of(folder).filter(all::contains);
+    }
+
+    FileSource readProtection(Coordinate file) {
+        return client.get(ApiPath.file(file).resolve("source"), FileSource.class)
+                .body();
     }
 
     DriftResponse compare(DriftRequest request) {

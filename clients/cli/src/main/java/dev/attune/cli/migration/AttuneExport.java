@@ -88,6 +88,10 @@ final class AttuneExport implements SourceSystem.Reader {
     static ImportedEnvironment readApplication(ImportOptions options, SourceFiles source, String application) {
         var builder = new EnvironmentBuilder(options, source);
         byte[] settings = source.files().remove(SETTINGS);
+        if (source.files().keySet().stream().anyMatch(path -> path.startsWith(Coordinate.DEFAULT_CLUSTER + "/"))
+                && source.files().keySet().stream().allMatch(path -> path.contains("/")))
+            throw new IllegalArgumentException(
+                    "the folder has the overlay default (expected: that subfolder as the source, or a whole environment as the target)");
         FolderManifest manifest = settings == null ? FolderManifest.EMPTY : readManifest(SETTINGS, settings, builder);
         source.files().forEach((path, content) -> {
             if (FolderLayout.isInHiddenFolder(path)) builder.skip(path, HIDDEN);

@@ -58,9 +58,17 @@ public final class CommitAncestry implements AutoCloseable {
         return !repository.isBare() && name.startsWith(Constants.R_HEADS) ? name : "";
     }
 
-    /** Returns whether the clone lacks a part of the history. */
-    public boolean isShallow() throws IOException {
-        return !repository.getObjectDatabase().getShallowCommits().isEmpty();
+    /** Returns whether another commit may be in the part of the history that a shallow clone lacks. */
+    public boolean mayHide(AppliedCommit other) throws IOException {
+        try (RevWalk walk = new RevWalk(repository)) {
+            for (ObjectId end : repository.getObjectDatabase().getShallowCommits())
+                for (RevCommit parent :
+                        RevCommit.parse(walk.parseCommit(end).getRawBuffer()).getParents())
+                    if (!other.ancestors().contains(parent.getName())) return true;
+            return false;
+        } catch (MissingObjectException e) {
+            return true;
+        }
     }
 
     /** Returns whether the commit is known to be an ancestor of another one. */

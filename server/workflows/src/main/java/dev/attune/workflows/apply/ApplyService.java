@@ -163,6 +163,7 @@ public final class ApplyService {
         List<String> notes = new ArrayList<>();
         List<FileDrift> files = new ArrayList<>();
         Map<String, List<String>> kept = new LinkedHashMap<>();
+        Map<String, List<String>> overwritten = new LinkedHashMap<>();
         List<String> onlyRecorded = new ArrayList<>();
         List<String> stopped = new ArrayList<>();
         for (DesiredFile desired : request.files()) {
@@ -172,7 +173,10 @@ public final class ApplyService {
             try {
                 PreparedFile file = preparer.prepare(desired);
                 notes.addAll(ManualEdits.describeKept(store, file));
-                notes.addAll(ManualEdits.describeOverwritten(store, file));
+                // The source may yet decide against a deletion.
+                if (desired.base64() != null) notes.addAll(ManualEdits.describeOverwritten(store, file));
+                if (!file.managed().listOverwritten().isEmpty())
+                    overwritten.put(path, file.managed().listOverwritten());
                 if (!file.managed().listKept().isEmpty())
                     kept.put(path, file.managed().listKept());
                 if (!file.needsRelease())
@@ -199,6 +203,7 @@ public final class ApplyService {
                 ApiValues.emptyToNull(warnings),
                 ApiValues.emptyToNull(notes),
                 kept.isEmpty() ? null : kept,
+                overwritten.isEmpty() ? null : overwritten,
                 ApiValues.emptyToNull(onlyRecorded),
                 ApiValues.emptyToNull(stopped));
     }

@@ -320,6 +320,16 @@ final class FilePreparer {
         return new Resolved(pinned, merged, transfer, merge);
     }
 
+    private @Nullable SourceMerge compareDeletion(Stored stored, SecretMatcher matcher) {
+        SourceBase base = stored.applied;
+        if (base == null || !stored.managed.source().equals(source.name())) return null;
+        Document present = tuning.parseDeclared(stored.file, stored.current.orElseThrow(), level);
+        SourceMerge merge = new SourceMerge(matcher, present);
+        compareWithBase(merge, stored.file, base, present);
+        merge.dropEdits();
+        return merge;
+    }
+
     private void compareWithBase(SourceMerge merge, Coordinate file, SourceBase base, Document current) {
         Map<String, String> values = listValues(file, base.release());
         Map<String, ManagedFile.Value> recorded = new HashMap<>(base.values());
@@ -408,7 +418,7 @@ final class FilePreparer {
         ManagedState managed = new ManagedState(
                 stored.managed,
                 stored.applied,
-                resolved == null ? null : resolved.merge,
+                resolved == null ? compareDeletion(stored, matcher) : resolved.merge,
                 rollouts.listOwnChanges(file),
                 isListed(desired)
                         || (stored.managed.listed()

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stored the file's record
  * @param base null if the file is new, or no source has applied it
- * @param merge null if the source has the content of its base, and that is current, or if the file is deleted or only validated
+ * @param merge null if the source has the content of its base, and that is current, or if the file is only validated
  * @param running the source's changes of the file that are rolling out
  * @param listed whether the source answers for the file's settings
  */

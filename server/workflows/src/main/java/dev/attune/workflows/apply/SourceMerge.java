@@ -158,6 +158,11 @@ final class SourceMerge {
         return merged;
     }
 
+    /** Gives up all edits, because the source deletes the file. The source's content must be the current one. */
+    void dropEdits() {
+        if (!edited.isEmpty()) overwritten = source.keys() == null ? KeySet.WHOLE_FILE : toKeys(edited);
+    }
+
     private Document combine(Document base, Document current, KeySet staying, KeySet different) {
         if (staying.isEmpty()) return source;
         // An unchanged source releases nothing, not even the removal of an edit's comment.

@@ -8,6 +8,7 @@ import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.model.config.InstanceSpec;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** {@code apply} releases what has changed in its source, and {@code environment pull} writes the other edits back. */
@@ -159,6 +160,8 @@ final class ManualEditsTest extends SharedNodeFixture {
 
         assertThat(ok("get stop/mail/app.yaml") + ok("get stop/shop/app.yaml")).isEqualTo("a: 2\na: 1\n");
         assertThat(ok("list stop/shop")).doesNotContain("more.yaml");
+        ok("environment pull stop stop");
+        assertThat(read("stop/shop/default/app.yaml")).isEqualTo("a: 1\n");
     }
 
     @Test
@@ -200,6 +203,78 @@ final class ManualEditsTest extends SharedNodeFixture {
         assertThat(ok("apply pull/shop pull")).doesNotContain(KEEPS, OVERWRITES);
         ok("apply pull/shop pull --check");
         assertThat(ok("get pull/shop/app.yaml db.password --reveal")).isEqualTo("second-Passw0rd\n");
+    }
+
+    @Test
+    void renamedFile_isRefused_untilItHasTheEdits() throws Exception {
+        write("moved/app.yaml", "a: 1\nb: 1\nc: 1\n");
+        ok("apply moved/shop moved");
+        ok("set moved/shop/app.yaml a 2");
+        ok("set moved/shop/app.yaml b 2 --emergency -m outage");
+        ok("apply moved/shop moved");
+        Files.delete(directory.resolve("moved/app.yaml"));
+        write("moved/shop.yml", "a: 1\nb: 1\nc: 3\n");
+
+        assertThat(exits(2, "apply moved/shop moved --prune --undo-emergency b"))
+                .contains("manual edit of a", "environment pull", "--self-heal");
+        assertThat(exits(2, "apply moved/shop moved --prune --self-heal")).contains("--undo-emergency b");
+        exits(10, "apply moved/shop moved --prune --check");
+        ok("environment pull moved/shop moved");
+        assertThat(ok("apply moved/shop moved --prune")).contains("1 new, 1 deleted");
+        assertThat(ok("get moved/shop/shop.yml")).isEqualTo("a: 2\nb: 2\nc: 3\n");
+
+        Files.move(directory.resolve("moved/shop.yml"), directory.resolve("moved/app.yaml"));
+        assertThat(ok("apply moved/shop moved --prune")).doesNotContain("manual edit");
+    }
+
+    @Test
+    void deletion_namesItsEdits_andStopsAtAnEmergencyValue() throws Exception {
+        write("gone/stays.yaml", "a: 1\n");
+        write("gone/app.yaml", "b: 1\nc: 1\n");
+        ok("apply gone/shop gone");
+        ok("set gone/shop/app.yaml b 2");
+        ok("set gone/shop/app.yaml c 2 --emergency -m outage");
+        Files.delete(directory.resolve("gone/app.yaml"));
+
+        assertThat(ok("apply gone/shop gone")).doesNotContain(OVERWRITES);
+        assertThat(exits(2, "apply gone/shop gone --prune")).contains("--undo-emergency c");
+        assertThat(ok("apply gone/shop gone --prune --undo-emergency c")).contains(OVERWRITES + "b, c in");
+    }
+
+    @Test
+    void otherSource_takesOverNoEdit_andNoFolderOfAnotherEnvironment() throws Exception {
+        for (String each : List.of("north", "south", "copy"))
+            write(each + "/shop/default/app.yaml", "a: " + each + "\n");
+        ok("apply north north");
+        ok("apply south south");
+        assertThat(exits(1, "apply north south")).contains("environment south", "--source north-");
+        ok("apply preview south");
+
+        ok("set north/shop/app.yaml a fixed");
+        assertThat(exits(2, "apply north copy")).contains("manual edit of a", "--self-heal");
+        assertThat(ok("apply north copy --self-heal")).contains(OVERWRITES + "a in");
+    }
+
+    @Test
+    void folderWithOverlays_isNoFolderOfOneApplication() throws Exception {
+        write("layout/shop/default/app.yaml", "a: 1\n");
+
+        assertThat(exits(2, "apply layout/shop layout/shop")).contains("overlay default");
+    }
+
+    @Test
+    void pull_writesAContradictedEmergencyValue_andTheEditsBesideAnInvalidFile() throws Exception {
+        write("clash/app.yaml", "a: 1\nb: 1\n");
+        write("clash/more.yaml", "c: 1\n");
+        ok("apply clash/shop clash");
+        ok("set clash/shop/app.yaml a 2 --emergency -m outage");
+        ok("set clash/shop/app.yaml b 2");
+        write("clash/app.yaml", "a: 3\nb: 1\n");
+        write("clash/more.yaml", "c: [\n");
+
+        assertThat(exits(1, "environment pull clash/shop clash")).contains("edited app.yaml", "more.yaml");
+
+        assertThat(read("clash/app.yaml")).isEqualTo("a: 2\nb: 2\n");
     }
 
     @Test

@@ -67,6 +67,25 @@ final class OlderCommitTest extends SharedNodeFixture {
     }
 
     @Test
+    void shallowCloneOfAStaleBranch_isRefusedIfItShowsTheFork_andNeverBlocksTheMainBranch() throws Exception {
+        String job = "apply stale stale-";
+        GitRepository origin = GitRepository.create(directory.resolve("stale"));
+        origin.commit("author", FILE, "size: 1\n");
+        origin.commit("author", FILE, "size: 2\n");
+        origin.cloneTo(directory.resolve("stale-main"), 0);
+        ok(job + "main");
+        origin.run("author", "checkout", "-b", "side", "HEAD~1");
+        for (int size = 3; size <= 4; size++) {
+            origin.commit("author", FILE, "size: " + size + "\n");
+            origin.cloneTo(directory.resolve("stale-" + size), 1);
+        }
+
+        assertThat(exits(1, job + 3)).contains("lacks commit");
+        assertThat(ok(job + 4)).contains("is not known to follow");
+        assertThat(ok(job + "main")).contains("+size: 2").doesNotContain("warning");
+    }
+
+    @Test
     void withoutAnOrigin_theLocalBranchDecides() throws Exception {
         GitRepository local = GitRepository.create(directory.resolve("local"));
         String url = "apply url " + local.path().toUri() + " --clone cache";

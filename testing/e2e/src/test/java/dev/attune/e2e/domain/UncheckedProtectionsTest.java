@@ -96,7 +96,8 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
                     ok(apply(name));
                     git.run("ann", "checkout", "-b", "stale", "HEAD~1");
                     git.commit("ann", FILE, "size: 3\n");
-                    // Only a shallow clone leaves the order in doubt.
+                    git.commit("ann", FILE, "size: 4\n");
+                    // Only a shallow clone that hides the fork leaves the order in doubt.
                     write(name + "/.git/shallow", Files.readString(git.path().resolve(".git/refs/heads/stale")));
                 }));
     }
@@ -180,6 +181,7 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
 
     @Test
     void gapBeyondTheDepthOfTheClone_asksTheOrigin_orWarns() throws Exception {
+        git.commit("ann", "code.txt", "a clone of the first commit would lack nothing");
         String older = cloneAs("-older", 1);
         git.commit("ann", "code.txt", "a commit without a job");
         git.commit("ann", FILE, "size: 2\n");

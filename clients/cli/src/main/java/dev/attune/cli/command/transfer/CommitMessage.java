@@ -58,7 +58,7 @@ record CommitMessage(String text, List<String> authors, List<String> gaps) {
         int unknown = Math.min(omitted, authors.commits().size() - stored.size());
         if (unknown > 0) gaps.add(unknown + " more authors are not listed, and can approve.");
         else if (omitted > 0) details.append("\n" + omitted + " more authors are not listed.");
-        if (authors.shallow()) gaps.add("The clone is shallow, so authors may be missing.");
+        if (authors.shallow()) gaps.add("The clone is shallow, so authors may be missing. Use a full clone.");
         if (history.get().modified()) details.append("\nThe checkout was modified.");
         gaps.forEach(each -> details.append('\n').append(each));
         String text = Excerpts.truncate(title, Math.max(1, LENGTH_MAX - details.length() - 1)) + details;

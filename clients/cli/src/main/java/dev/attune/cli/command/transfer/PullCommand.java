@@ -25,6 +25,7 @@ import dev.attune.model.config.Names;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,23 +69,37 @@ public final class PullCommand extends BaseCommand {
         ImportedEnvironment imported = source.readFiles();
         ImportedEnvironment current =
                 ExportDownload.read(context.client(), environment, ApiValues.orEmpty(application));
-        Map<Coordinate, List<String>> edits = new ApplyPlanner(
+        List<String> leftOut = new ArrayList<>();
+        List<ApplyPlanner.Edit> edits = new ApplyPlanner(
                         options.connect(context, environment, source.locate()), imported, context.terminal())
-                .findManualEdits();
+                .findManualEdits(leftOut::add);
         Map<String, List<String>> written = new LinkedHashMap<>();
         Map<Path, Bytes> contents = new LinkedHashMap<>();
-        for (Map.Entry<Coordinate, List<String>> each : edits.entrySet()) {
-            Coordinate file = each.getKey();
-            String path = findPath(imported, file);
+        for (ApplyPlanner.Edit each : edits) {
+            String path = findPath(imported, each.target());
             Path local = folder.resolve(path);
-            Document edited = parse(current, file);
-            Bytes before = Files.exists(local) ? Bytes.wrap(Files.readAllBytes(local)) : Bytes.EMPTY;
-            contents.put(local, copyKeys(edited, edited.withContent(before), each.getValue(), path));
-            written.put(path, each.getValue());
+            Document edited = parse(current, each.file());
+            Document shown = edited.withContent(hideSecrets(edited));
+            Document before = edited.withContent(contents.getOrDefault(
+                    local, Files.exists(local) ? Bytes.wrap(Files.readAllBytes(local)) : Bytes.EMPTY));
+            KeySet keys = KeySet.between(before, shown).retainNames(each.keys());
+            if (keys.isEmpty()) continue;
+            // With the edited content as the base, the merge takes nothing else from it.
+            KeyMerge.combine(shown, before, shown, keys)
+                    .ifPresentOrElse(
+                            merged -> {
+                                contents.put(local, merged.content().bytes());
+                                written.put(path, keys.names());
+                            },
+                            () -> leftOut.add(path + ": the edit of " + keys + " does not fit, so copy it by hand"));
         }
         for (Map.Entry<Path, Bytes> each : contents.entrySet())
             Files.write(each.getKey(), each.getValue().unsafeArray());
-        context.answer(CliJson.tree(new Report(written)), () -> describe(written));
+        if (leftOut.isEmpty() || !written.isEmpty())
+            context.answer(CliJson.tree(new Report(written)), () -> describe(written));
+        if (!leftOut.isEmpty())
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION, "These files were left out:\n" + String.join("\n", leftOut));
         return 0;
     }
 
@@ -111,19 +126,6 @@ public final class PullCommand extends BaseCommand {
         String declared = settings == null ? null : settings.format();
         Format format = new FileSettings(false, "", List.of(), "", declared, null).formatOf(file.file());
         return Document.storedOrBinary(file.file(), format, Bytes.wrap(content), ParseLimits.DEFAULT);
-    }
-
-    /** Returns the local content with the edited one's values of these keys. */
-    private static Bytes copyKeys(Document edited, Document local, List<String> names, String path) {
-        Document shown = edited.withContent(hideSecrets(edited));
-        KeySet keys = KeySet.between(local, shown).retainNames(names);
-        // With the edited content as the base, the merge takes nothing else from it.
-        return KeyMerge.combine(shown, local, shown, keys)
-                .map(merged -> merged.content().bytes())
-                .orElseThrow(() -> new AttuneException(
-                        ErrorCode.FAILED_PRECONDITION,
-                        "No file was changed. The edit of " + keys + " does not fit into " + path
-                                + ", so copy it by hand."));
     }
 
     private static Bytes hideSecrets(Document content) {

@@ -159,10 +159,11 @@ final class StoredListLimitTest extends SharedNodeFixture {
         String change = submitForReview(
                 "reviewed",
                 join(3, "{'path': 'a/default/#.txt', 'base64': 'MQ==', 'settings': {'public': true, " + TAGS + "}}"));
-        assertThat(node.call("POST", "/api/v1" + change + "/approve", node.token("publisher"), "")
+        String approver = node.token("publisher");
+        setHeapBytes(SMALL_HEAP);
+        assertThat(node.call("POST", "/api/v1" + change + "/approve", approver, "")
                         .body())
                 .contains("APPROVED");
-        setHeapBytes(SMALL_HEAP);
 
         assertThat(send("POST " + change + "/rollout", "{}").body()).contains("The stored file settings have reached");
         assertThat(send("POST " + change + "/release", "").body()).contains("The stored file settings have reached");

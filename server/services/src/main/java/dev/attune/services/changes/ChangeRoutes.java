@@ -112,7 +112,7 @@ public final class ChangeRoutes implements Routes {
         table.add(Route.post(CHANGE + "/approve", Permission.PUBLISH, "approveChange", this::approve)
                 .query("message", "a comment, which is added before the approval")
                 .query("digest", "digest of the change as you reviewed it; an edited change is refused")
-                .headers(ApiHeader.WARNING)
+                .headers(ApiHeader.WRITE, ApiHeader.WARNING)
                 .needs(Verb.APPROVE)
                 .returns(200, ChangeInfo.class)
                 .summary(

@@ -367,10 +367,14 @@ public final class ApplyService {
                     update.adopt().size() + " files adopted, " + update.forget().size() + " forgotten"));
         origins.forEach((file, origin) -> operations.addAll(planOwnership(source, file, origin)));
         List<String> withdrawn = changes.withdraw(caller, source, obsolete);
-        write(operations);
-        // A source adopts the files that it has unchanged.
+        // A source adopts the files that it has unchanged. One that was managed before can still have manual edits.
         EditProtection protection = readProtection(caller, source.environment());
-        update.adopt().forEach(each -> protection.end(source.file(each.path())));
+        for (ManagedPath each : update.adopt()) {
+            Coordinate file = source.file(each.path());
+            if (store.one(ManagedFile.key(file), ReadLevel.STALE).isPresent()) protection.forgetStopped(file, false);
+            else protection.end(file);
+        }
+        write(operations);
         return new WithdrawnChanges(withdrawn);
     }
 

@@ -62,6 +62,18 @@ final class ManualEditsTest extends SharedNodeFixture {
     }
 
     @Test
+    void emergencyValue_staysProtected_whenAnotherSourceTakesItsFile() throws Exception {
+        write("taken/app.yaml", "a: 1\n");
+        ok("apply taken/shop taken");
+        ok("set taken/shop/app.yaml a 2 --emergency -m outage");
+        ok("apply taken/shop taken --source other");
+
+        write("taken/app.yaml", "a: 3\n");
+
+        assertThat(exits(2, "apply taken/shop taken --source other")).contains("--undo-emergency a");
+    }
+
+    @Test
     void sourceThatHasCaughtUp_isTheNewBase() throws Exception {
         put("adopt/shop/app.yaml", "a: 1\n");
         write("adopt/app.yaml", "a: 1\n");

@@ -102,11 +102,10 @@ public final class EditProtection {
         List<String> names = new ArrayList<>(edits.find(source)
                 .retain(each -> each.known() && each.stop().kind() != StoppedWrite.Kind.EMERGENCY)
                 .listNames());
-        if (!overrides.isEmpty())
-            listCurrentValues(source.file).stream()
-                    .map(EmergencyValues.Entry::key)
-                    .filter(key -> overrides.contains("*") || overrides.contains(key))
-                    .forEach(names::add);
+        // Earlier releases stored a rollback as an emergency value.
+        listCurrentValues(source.file).stream()
+                .filter(each -> each.rollback() || overrides.contains("*") || overrides.contains(each.key()))
+                .forEach(each -> names.add(each.key()));
         return names;
     }
 

@@ -62,7 +62,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
@@ -155,7 +154,7 @@ public final class ApplyService {
     public DriftResponse compare(Principal caller, SourceRef source, DriftRequest request) {
         caller.require(List.of(Verb.EDIT), source.environment(), "", "");
         requireCount(request.files(), DriftRequest.FILES_PER_REQUEST);
-        AtomicLong diffBytes = new AtomicLong();
+        long diffBytes = 0;
         ReadLevel level = catchUp(source);
         FilePreparer preparer = new FilePreparer(services, level, caller, source, request.from());
         preparer.findObsoleteRollouts(request.files());
@@ -185,10 +184,9 @@ public final class ApplyService {
                             .map(file::asRevertOf)
                             .orElse(file);
                 if (file.isOnlyRecorded()) onlyRecorded.add(path);
-                boolean withContents = file.needsRelease()
-                        && diffBytes.addAndGet((long) file.current().size()
-                                        + file.content().size())
-                                <= DIFF_BYTES_MAX;
+                if (file.needsRelease())
+                    diffBytes += (long) file.current().size() + file.content().size();
+                boolean withContents = file.needsRelease() && diffBytes <= DIFF_BYTES_MAX;
                 drift = file.toDrift(withContents, each -> warnings.add(each.about(path)));
             } catch (RuntimeException failure) {
                 String problem = FilePreparer.describeRefusal(address, failure);

@@ -98,7 +98,7 @@ class DemoGuidesIT {
             click(browser, "Approve", "Release…");
             browser.confirm("Release to demo");
 
-            browser.sees("Applied 1 · Pending 2");
+            browser.sees("Applied 1 · Validated 2");
             ManualPicturesIT.take(browser, "guide-canary");
             click(browser, "Advance");
             browser.confirm("Advance");

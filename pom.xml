@@ -60,7 +60,7 @@
 
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <palantir.version>2.74.0</palantir.version>
+    <palantir.version>2.103.0</palantir.version>
     <checkstyle.version>12.3.1</checkstyle.version>
 
     <jspecify.version>1.0.0</jspecify.version>
@@ -326,7 +326,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.0.0</version>
+          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.12.0</version>
           <configuration>
             <java>
               <palantirJavaFormat><version>${palantir.version}</version><formatJavadoc>false</formatJavadoc></palantirJavaFormat>

@@ -125,9 +125,7 @@ final class AttuneCliTest {
 
     @Test
     void release_showsWhichKeysAreNotInEffect() {
-        answer(
-                200,
-                """
+        answer(200, """
                 {"release":3,"revision":17,"created":true,"instances":2,"applied":2,"keysUnknown":1,
                  "keys":[{"key":"port","effect":"restart_required","instances":1,"detail":"Tomcat"},
                          {"key":"path","effect":"unknown","instances":1,"detail":""}]}""");

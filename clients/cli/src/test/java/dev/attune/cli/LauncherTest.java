@@ -82,9 +82,7 @@ final class LauncherTest {
 
     /** Runs the launcher with this PATH and no JAVA_HOME, over a JVM that prints its arguments and writes an archive. */
     private String startWithPath(String path, Map<String, String> variables, String command) throws Exception {
-        writeScript(
-                folder.resolve("jdk/bin/java"),
-                """
+        writeScript(folder.resolve("jdk/bin/java"), """
                 case $1 in
                   -XshowSettings:*) echo "    java.home = ${0%/bin/java}" >&2 ;;
                   -XX:ArchiveClassesAtExit=*) echo classes > "${1#*=}" ;;
@@ -155,9 +153,7 @@ final class LauncherTest {
     void usr2_isForwardedToTheJvmOnlyOnLinux() throws Exception {
         // The launcher installs its traps after it has started the JVM. WINCH is harmless until then.
         // Bash drops one of two signals that are pending together, so each is delivered before the next is sent.
-        writeScript(
-                folder.resolve("jdk/bin/java"),
-                """
+        writeScript(folder.resolve("jdk/bin/java"), """
                 trap 'ready=1' WINCH
                 trap 'echo forwarded' USR2
                 send() { kill -$1 $PPID; while grep -q '^ShdPnd:.*[1-9a-f]' /proc/$PPID/status; do sleep 0.1; done; sleep 0.2; }

@@ -89,9 +89,10 @@ final class DocumentsAsInSpringTest {
                 // Spring Boot 4 has an empty text for an empty map, which it binds as one.
                 expected.remove("b.c");
                 assertThat(ours.get(i).keySet()).as(each).isEqualTo(expected.keySet());
-                ours.get(i).forEach((key, value) -> assertThat(bound(value, Objects.requireNonNull(expected.get(key))))
-                        .as("%s as %s", each, key)
-                        .isEqualTo(expected.get(key)));
+                ours.get(i)
+                        .forEach((key, value) -> assertThat(bound(value, Objects.requireNonNull(expected.get(key))))
+                                .as("%s as %s", each, key)
+                                .isEqualTo(expected.get(key)));
             }
         }
     }

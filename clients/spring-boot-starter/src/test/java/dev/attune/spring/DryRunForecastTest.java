@@ -240,8 +240,7 @@ final class DryRunForecastTest {
 
     @Test
     void keyThatAProfileDocumentSets_isOverridden() throws Exception {
-        String profiles =
-                """
+        String profiles = """
 
                 ---
                 {spring.config.activate.on-profile: blue, discount: 30, shop.hosts: [z]}
@@ -314,8 +313,10 @@ final class DryRunForecastTest {
                 ConfigurableApplicationContext other =
                         Started.app(server, "mixed", ChatApplication.class, "attune.instance.id=other")) {
             assertThat(List.of(reader, other)).allMatch(ConfigurableApplicationContext::isRunning);
-            VoteResponse vote = await().forever().until(() -> vote("mixed", "signing.secret: b"), each -> each.summary()
-                    .contains("2 of 2"));
+            VoteResponse vote = await().forever()
+                    .until(
+                            () -> vote("mixed", "signing.secret: b"),
+                            each -> each.summary().contains("2 of 2"));
 
             assertThat(describe(vote)).containsExactlyInAnyOrder("signing.secret unknown", "signing.secret not_read");
         }
@@ -325,8 +326,7 @@ final class DryRunForecastTest {
     void forecast_equalsTheStatusAfterwards() throws Exception {
         try (ConfigurableApplicationContext context =
                 run("equal", "{greeting: hi, discounts: 1, shop.hosts: [a, b]}")) {
-            String text =
-                    """
+            String text = """
                     {discount: 5, discounts: 2, workers: 2, held: 2, passed: 2, pinned: 2, signing.secret: s, page.max-rows: 5,
                      shop: {pageSize: 5, page-sise: 5, hosts: [a], labels: {any: x, "[/**]": y}, regions.eu: {endpoint: e, zone: z}},
                      logging: {level.forecast: info, levle.other: info, file.nmae: a.log, path: logs}}
@@ -488,8 +488,7 @@ final class DryRunForecastTest {
     @Test
     void unsetVariable_isNamed_withoutFailingReleasedPipelines() throws Exception {
         try (var context = run("unset", "shop.labels: {old: 'a ${KNOWN_TEMPLATE}'}")) {
-            String text =
-                    """
+            String text = """
                     shop.labels: {host: 'http://${QUOTA_HOST}/', old: 'b ${KNOWN_TEMPLATE}',
                       fallback: '${QUOTA_PORT:80}', template: 'Hello ${who}'}
                     """;
@@ -589,8 +588,7 @@ final class DryRunForecastTest {
     void keyBesideASwitch_waitsOnlyIfItIsDeclared_orNothingIs() throws Exception {
         server.put(Started.ENVIRONMENT, "features", FILE, "sse.enabled: false");
         try (var context = Started.app(server, "features", Features.class)) {
-            String text =
-                    """
+            String text = """
                     spring.messages: {enabled: true, ttl: 1s, cache-duration: 1s}
                     opaque: {enabled: true, anything: 1}
                     sse: {enabled: true, route: /a}
@@ -666,8 +664,7 @@ final class DryRunForecastTest {
 
     @Test
     void referenceToAPlainKey_isChecked_butNoneThatCanRevealASecret() throws Exception {
-        String base =
-                """
+        String base = """
                 {word: lots, via: '${host.token}', pinned: 2, dollar: $, greeting: hi}
                 ---
                 {spring.config.activate.on-profile: blue, db-password: '{secret}hunter3'}

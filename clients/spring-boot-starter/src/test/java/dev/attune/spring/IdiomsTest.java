@@ -33,8 +33,7 @@ import org.springframework.test.util.ReflectionTestUtils;
 @Timeout(600)
 @Tag("full")
 final class IdiomsTest {
-    private static final String APPLICATION =
-            """
+    private static final String APPLICATION = """
             package com.shop;
             import static com.shop.Application.bean;
             import static org.library.Library.*;
@@ -62,8 +61,7 @@ final class IdiomsTest {
                 static <T> T bean(String name, Class<T> type) { return context.getBean(name, type); }
             }
             """;
-    private static final String HOLDER =
-            """
+    private static final String HOLDER = """
             @Autowired Settings s;
             @Component("settingsID") SCOPE ON_CLASS public static class Settings {
                 ON_FIELD private String value;
@@ -119,8 +117,9 @@ final class IdiomsTest {
 
                 // On a busy machine, the first search can time out.
                 VoteResponse vote = await().forever()
-                        .until(() -> Started.dryRun(server, "idioms", toYaml(cases, "new")), each -> !each.toString()
-                                .contains("could not be analyzed"));
+                        .until(
+                                () -> Started.dryRun(server, "idioms", toYaml(cases, "new")),
+                                each -> !each.toString().contains("could not be analyzed"));
                 Started.release(server, context, toYaml(cases, "new"));
 
                 assertThat(vote.forecast()).hasSameSizeAs(cases).noneMatch(VoteResponse.Key::warning);

@@ -29,8 +29,7 @@ import org.springframework.test.util.ReflectionTestUtils;
 @Timeout(120)
 @Tag("full")
 final class IncompleteSearchTest {
-    private static final String SOURCE =
-            """
+    private static final String SOURCE = """
             package com.shop;
 
             import org.springframework.beans.factory.annotation.Value;
@@ -46,9 +45,11 @@ final class IncompleteSearchTest {
 
     @Test
     void unreadableClass_makesTheStatusUnknown(@TempDir Path classes) throws Exception {
-        assertUnknown(classes, context -> assertThat(
-                        classes.resolve("com/shop/User.class").toFile().delete())
-                .isTrue());
+        assertUnknown(
+                classes,
+                context -> assertThat(
+                                classes.resolve("com/shop/User.class").toFile().delete())
+                        .isTrue());
     }
 
     @Test

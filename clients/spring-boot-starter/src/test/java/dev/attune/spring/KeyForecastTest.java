@@ -29,8 +29,7 @@ import org.springframework.context.annotation.Configuration;
 @Timeout(120)
 @Tag("full")
 class KeyForecastTest {
-    private static final String FILE =
-            """
+    private static final String FILE = """
             field: 1
             constructor: 1
             unused: 1
@@ -73,8 +72,7 @@ class KeyForecastTest {
     }
 
     private static String savePolicy(TestServer server, String key) {
-        String policy =
-                """
+        String policy = """
                 kind: TuningPolicy
                 metadata: {name: p, app: forecast}
                 spec: {preset: executor, mode: %s, key: %s, envelope: [1, 9]}

@@ -216,10 +216,7 @@ class KeyStatusReportTest {
     @Test
     void everyChangedKey_getsItsOwnStatus() throws Exception {
         assertThat(context.getEnvironment().getProperty("polled")).isNull();
-        release(
-                server,
-                context,
-                """
+        release(server, context, """
                 greeting: hi
                 motto: go
                 shop: {discount: 5, typo: 1}

@@ -29,8 +29,7 @@ class ManualExamplesTest {
     private static final Pattern IMPORT = Pattern.compile("(?m)^import .*;$");
 
     /** What examples leave out: imports, and the objects that they work with. */
-    private static final String AROUND =
-            """
+    private static final String AROUND = """
             import static org.assertj.core.api.Assertions.assertThat;
             import dev.attune.client.*;
             import dev.attune.client.config.*;

@@ -44,10 +44,7 @@ class NextStartOutsideBeansTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             spring.jmx.enabled: ture                       | false | rejected: spring.jmx.enabled: .*ture.*
             spring.jmx.enabled: "${missing}"               | false | rejected: spring.jmx.enabled: .*missing.*
             management.info.env.enabled: ture              | false | rejected: management.info.env.enabled: .*

@@ -139,10 +139,7 @@ class NextStartTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             storage: clod                | turns off the bean a
             storage: cloud               | ${bucket} has no valid value
             {storage: cloud, bucket: b}  |

@@ -128,10 +128,7 @@ class NextStartWithFrameworkTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     window.size: 9  | false | rejected: window .expected: .*big.*
                     windows: false  | false | rejected.*requires a bean of type Window
                     window.size: 4  | true  | accepted

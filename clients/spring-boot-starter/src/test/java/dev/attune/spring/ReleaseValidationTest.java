@@ -186,10 +186,7 @@ class ReleaseValidationTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             limit: five                                      | @Value of limiter.limiter(…)
             pay.retries: 11                                  | pay.retries: 11 (expected:
             pay.retries: many                                | pay.retries:

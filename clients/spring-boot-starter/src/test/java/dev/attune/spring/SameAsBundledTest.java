@@ -64,7 +64,10 @@ class SameAsBundledTest {
             @Nullable List<Server> servers,
             @Nullable Map<String, Server> regions) {}
 
-    record Server(@Nullable String host, @Nullable Integer port, @Nullable List<String> tags) {}
+    record Server(
+            @Nullable String host,
+            @Nullable Integer port,
+            @Nullable List<String> tags) {}
 
     enum Mode {
         READ_ONLY,

@@ -101,9 +101,12 @@ final class SeparateWritesTest {
         assertThat(worker.size).isEqualTo(3);
         assertThat(worker.failures).hasValue(1);
         // A recorded lookup would make the key unknown in the other tests.
-        context.getBean(AttuneConnection.class).reads().runAs(KeyReader.IGNORED, () -> assertThat(
-                        context.getEnvironment().getProperty("threads"))
-                .isEqualTo("1"));
+        context.getBean(AttuneConnection.class)
+                .reads()
+                .runAs(
+                        KeyReader.IGNORED,
+                        () -> assertThat(context.getEnvironment().getProperty("threads"))
+                                .isEqualTo("1"));
         assertThat(Started.awaitStatus(context, "threads", FAILED)).contains("failure 1");
     }
 

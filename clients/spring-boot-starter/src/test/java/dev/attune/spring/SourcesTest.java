@@ -86,11 +86,7 @@ class SourcesTest {
         server.put("test", "documents", "application.yaml", "a: 1\n");
         try (ConfigurableApplicationContext context =
                 app(server, "documents", Application.class, "spring.profiles.active=blue", "c=command line")) {
-            server.put(
-                    "test",
-                    "documents",
-                    "application.properties",
-                    """
+            server.put("test", "documents", "application.properties", """
                     a=2
                     b=2
                     c=2
@@ -136,11 +132,7 @@ class SourcesTest {
     @Test
     void placeholders_areLeftToTheProgram(TestServer server) throws Exception {
         server.put("test", "left", "other.yaml", "there: elsewhere\n");
-        server.put(
-                "test",
-                "left",
-                "application.yaml",
-                """
+        server.put("test", "left", "application.yaml", """
                 host: dev
                 url: http://${host}/${DB_NAME:none}
                 id: ${random.uuid}

@@ -267,14 +267,12 @@ class SpringCloudTest {
     @Test
     void importInTheBootstrapFile_isOneInstance(TestServer server, @TempDir Path directory) throws Exception {
         server.put("test", "bootstrapped", "application.yaml", "greeting: hello\ngone: 1");
-        Path file = Files.writeString(
-                directory.resolve("bootstrap.yml"),
-                """
+        Path file =
+                Files.writeString(directory.resolve("bootstrap.yml"), """
                 spring.application.name: bootstrapped
                 spring.config.import: "attune:"
                 attune: {environment: test, endpoints: "%s", token: "%s", start.local-copies: false}
-                """
-                        .formatted(server.endpoint(), server.token()));
+                """.formatted(server.endpoint(), server.token()));
         try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .run("--spring.cloud.bootstrap.enabled=true", "--spring.cloud.bootstrap.location=" + file.toUri())) {

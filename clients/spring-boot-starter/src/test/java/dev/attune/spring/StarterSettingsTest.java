@@ -60,9 +60,11 @@ class StarterSettingsTest {
                 "attune.instance.ip=10.1.2.3",
                 "attune.instance.labels.tier=web")) {
             assertThat(context.getBean(Pool.class).getSize()).isEqualTo(1);
-            Started.awaitInstances(server, "real", json -> Stream.of(
-                            "\"i-7\"", "\"blue\"", "\"east\"", "\"10.1.2.3\"", "\"tier\":\"web\"")
-                    .allMatch(json::contains));
+            Started.awaitInstances(
+                    server,
+                    "real",
+                    json -> Stream.of("\"i-7\"", "\"blue\"", "\"east\"", "\"10.1.2.3\"", "\"tier\":\"web\"")
+                            .allMatch(json::contains));
         }
     }
 

@@ -46,8 +46,10 @@ public abstract class EmptyDiskContract {
     void emptiedMemberWithoutWhoHasTheEntry_electsNobodyUntilThatOneIsBack() throws Exception {
         for (MemberId id : ALL) cluster.start(id, THREE);
         MemberId leader = awaitLeader(ALL);
-        await("all take part", () -> ALL.stream()
-                .allMatch(id -> cluster.log(id).status().leader().isPresent()));
+        await(
+                "all take part",
+                () -> ALL.stream()
+                        .allMatch(id -> cluster.log(id).status().leader().isPresent()));
         write(leader, "before");
         MemberId lagging = others(leader).get(0);
         MemberId emptied = others(leader).get(1);

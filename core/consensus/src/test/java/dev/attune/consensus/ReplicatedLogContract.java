@@ -308,9 +308,11 @@ public abstract class ReplicatedLogContract {
 
         cluster.start(lagging, THREE);
 
-        await("it has everything", () -> cluster.machine(lagging)
-                .journal()
-                .equals(cluster.machine(leader).journal()));
+        await(
+                "it has everything",
+                () -> cluster.machine(lagging)
+                        .journal()
+                        .equals(cluster.machine(leader).journal()));
         assertThat(cluster.machine(lagging).restores()).isEqualTo(1);
         write(leader, "last");
         await("it follows on", () -> cluster.machine(lagging).journal().contains("last"));

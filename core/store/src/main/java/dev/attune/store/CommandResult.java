@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param result the result of a mutation; null for other commands and for errors
  */
 public record CommandResult(
-        long revision, @Nullable ErrorCode error, String message, @Nullable OperationResult result) {
+        long revision,
+        @Nullable ErrorCode error,
+        String message,
+        @Nullable OperationResult result) {
     public static CommandResult ok(long revision, @Nullable OperationResult result) {
         return new CommandResult(revision, null, "", result);
     }

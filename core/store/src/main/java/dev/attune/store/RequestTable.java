@@ -155,7 +155,13 @@ final class RequestTable {
      *     survives a restart without a record of its own
      * @param result null if it is not retained
      */
-    private record Entry(long client, long sequence, long floor, long order, long revision, @Nullable Bytes result) {
+    private record Entry(
+            long client,
+            long sequence,
+            long floor,
+            long order,
+            long revision,
+            @Nullable Bytes result) {
         static Entry decode(byte[] record) {
             int end = record.length - SealedRecord.SEAL_BYTES;
             try {

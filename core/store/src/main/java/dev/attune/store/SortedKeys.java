@@ -28,14 +28,13 @@ final class SortedKeys {
         this.versions = versions;
         this.revision = revision;
         this.keep = keep;
-        Comparator<KeyValue> ascending =
-                switch (sort.target()) {
-                    case KEY -> Comparator.comparing(KeyValue::key);
-                    case VERSION -> Comparator.comparingLong(KeyValue::version);
-                    case CREATE_REVISION -> Comparator.comparingLong(KeyValue::createRevision);
-                    case MOD_REVISION -> Comparator.comparingLong(KeyValue::modRevision);
-                    case VALUE -> Comparator.comparing(this::valueOf);
-                };
+        Comparator<KeyValue> ascending = switch (sort.target()) {
+            case KEY -> Comparator.comparing(KeyValue::key);
+            case VERSION -> Comparator.comparingLong(KeyValue::version);
+            case CREATE_REVISION -> Comparator.comparingLong(KeyValue::createRevision);
+            case MOD_REVISION -> Comparator.comparingLong(KeyValue::modRevision);
+            case VALUE -> Comparator.comparing(this::valueOf);
+        };
         this.order = sort.order() == Operation.Sort.Order.DESCENDING ? ascending.reversed() : ascending;
     }
 

@@ -132,8 +132,9 @@ class LargeResultTest {
 
         List<WatchEvents> parts =
                 fragments.stream().map(WatchEvents.class::cast).toList();
-        assertThat(parts.stream().flatMap(each -> each.events().stream()).map(each -> requireNonNull(each.previous())
-                        .key()))
+        assertThat(parts.stream()
+                        .flatMap(each -> each.events().stream())
+                        .map(each -> requireNonNull(each.previous()).key()))
                 .hasSize(KEYS)
                 .isSorted()
                 .doesNotHaveDuplicates();

@@ -242,14 +242,13 @@ final class NaiveModel {
         if (f.modRevisionMax() > 0) left = left.filter(kv -> kv.modRevision() <= f.modRevisionMax());
         if (f.createRevisionMin() > 0) left = left.filter(kv -> kv.createRevision() >= f.createRevisionMin());
         if (f.createRevisionMax() > 0) left = left.filter(kv -> kv.createRevision() <= f.createRevisionMax());
-        Comparator<KeyValue> order =
-                switch (r.sort().target()) {
-                    case KEY -> Comparator.comparing(KeyValue::key);
-                    case VERSION -> Comparator.comparing(KeyValue::version);
-                    case CREATE_REVISION -> Comparator.comparing(KeyValue::createRevision);
-                    case MOD_REVISION -> Comparator.comparing(KeyValue::modRevision);
-                    case VALUE -> Comparator.comparing(KeyValue::value);
-                };
+        Comparator<KeyValue> order = switch (r.sort().target()) {
+            case KEY -> Comparator.comparing(KeyValue::key);
+            case VERSION -> Comparator.comparing(KeyValue::version);
+            case CREATE_REVISION -> Comparator.comparing(KeyValue::createRevision);
+            case MOD_REVISION -> Comparator.comparing(KeyValue::modRevision);
+            case VALUE -> Comparator.comparing(KeyValue::value);
+        };
         if (r.sort().order() == Operation.Sort.Order.DESCENDING) order = order.reversed();
         List<KeyValue> found = left.sorted(order).collect(Collectors.toList());
         boolean more = r.limit() > 0 && found.size() > r.limit();

@@ -117,9 +117,10 @@ final class WatchHubTest {
         put("a", "3");
         drain();
 
-        assertThat(ahead.messages).singleElement().isInstanceOfSatisfying(WatchMessage.Cancelled.class, m -> assertThat(
-                        m.code())
-                .isEqualTo(ErrorCode.FUTURE_REVISION));
+        assertThat(ahead.messages)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        WatchMessage.Cancelled.class, m -> assertThat(m.code()).isEqualTo(ErrorCode.FUTURE_REVISION));
         assertThat(next.texts()).containsExactly("5 a=3");
     }
 

@@ -47,9 +47,11 @@ public final class LoopbackPeers implements AutoCloseable {
             MemberId server = new MemberId("a");
             peers.start(server).serve(1, (from, message) -> CompletableFuture.completedFuture(message));
             NettyPeerTransport caller = peers.start(new MemberId("b"));
-            Eventually.await("the first call succeeds", () -> caller.call(server, 1, new byte[1], Duration.ofMinutes(1))
-                    .handle((response, failure) -> failure == null)
-                    .join());
+            Eventually.await(
+                    "the first call succeeds",
+                    () -> caller.call(server, 1, new byte[1], Duration.ofMinutes(1))
+                            .handle((response, failure) -> failure == null)
+                            .join());
         }
     }
 

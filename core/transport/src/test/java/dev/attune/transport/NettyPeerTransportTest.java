@@ -51,10 +51,12 @@ final class NettyPeerTransportTest extends TransportContract {
         members.remove(B);
         member(B).serve(1, (from, message) -> CompletableFuture.completedFuture(message));
 
-        await("b is reached again", () -> member(A)
-                .call(B, 1, bytes("2"), Duration.ofSeconds(1))
-                .handle((answer, failure) -> failure == null)
-                .get());
+        await(
+                "b is reached again",
+                () -> member(A)
+                        .call(B, 1, bytes("2"), Duration.ofSeconds(1))
+                        .handle((answer, failure) -> failure == null)
+                        .get());
     }
 
     @Test

@@ -55,10 +55,10 @@ final class PrivateKeyFormsTest {
             // On a busy machine, a JVM's first handshake can outlast the connection timeout.
             await().atMost(Duration.ofMinutes(1))
                     .ignoreException(ExecutionException.class)
-                    .untilAsserted(
-                            () -> assertThat(caller.call(new MemberId("a"), 1, new byte[] {7}, Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(
+                                    caller.call(new MemberId("a"), 1, new byte[] {7}, Duration.ofMinutes(1))
                                             .get())
-                                    .containsExactly(7));
+                            .containsExactly(7));
         } finally {
             peers.close();
         }

@@ -49,9 +49,11 @@ final class SilentLinkTest {
         sender.call(B, 1, bytes("before"), Duration.ofSeconds(10)).get();
         between.silence();
 
-        await("a call is answered", () -> sender.call(B, 1, bytes("after"), Duration.ofMillis(200))
-                .handle((answer, failure) -> failure == null)
-                .join());
+        await(
+                "a call is answered",
+                () -> sender.call(B, 1, bytes("after"), Duration.ofMillis(200))
+                        .handle((answer, failure) -> failure == null)
+                        .join());
 
         assertThat(between.connections()).isEqualTo(2);
     }

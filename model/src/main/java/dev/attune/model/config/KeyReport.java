@@ -73,8 +73,8 @@ public record KeyReport(List<KeyStatus> changed, List<KeyStatus> earlier, int om
         all.sort(Comparator.comparingInt(each -> -each.getValue().effect().severity()));
         Set<Map.Entry<String, KeyStatus>> retained = new HashSet<>(all.subList(0, KEYS_MAX));
         Map<String, KeyReport> limited = new TreeMap<>();
-        byFile.forEach(
-                (file, report) -> limited.put(file, report.retain(each -> retained.remove(Map.entry(file, each)))));
+        byFile.forEach((file, report) ->
+                limited.put(file, report.retain(each -> retained.remove(Map.entry(file, each)))));
         return limited;
     }
 

@@ -41,7 +41,10 @@ final class PlaceholderParser {
      * @param name the parts of the placeholder's name; null for a literal
      * @param otherwise the parts of the placeholder's default; null if it has none
      */
-    record Part(String text, @Nullable List<Part> name, @Nullable List<Part> otherwise) {
+    record Part(
+            String text,
+            @Nullable List<Part> name,
+            @Nullable List<Part> otherwise) {
         static Part text(String text) {
             return new Part(text, null, null);
         }

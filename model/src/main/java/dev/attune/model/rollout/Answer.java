@@ -123,13 +123,12 @@ public record Answer(
      * @param cause a phrase such as "it is still starting"
      */
     public static Answer abstain(Directive directive, String cause) {
-        Kind kind =
-                switch (directive.kind()) {
-                    case PREPARE, DRY_RUN -> Kind.ACCEPTED;
-                    case STAGE -> Kind.PREPARED;
-                    case COMMIT, RESTART, CONFIRM -> Kind.APPLIED;
-                    case ABORT, REVERT -> Kind.REVERTED;
-                };
+        Kind kind = switch (directive.kind()) {
+            case PREPARE, DRY_RUN -> Kind.ACCEPTED;
+            case STAGE -> Kind.PREPARED;
+            case COMMIT, RESTART, CONFIRM -> Kind.APPLIED;
+            case ABORT, REVERT -> Kind.REVERTED;
+        };
         return new Answer(kind, directive.rollout(), directive.step(), cause, true, "", "", null);
     }
 

@@ -324,7 +324,12 @@ public sealed interface ClientFrame {
      * @param reason the cause of the rejection; empty when applied
      * @param keys the status of the changed keys; null if there is none, as for a release that still runs after a rejection
      */
-    record FileState(String file, long release, boolean applied, String reason, @Nullable KeyReport keys) {
+    record FileState(
+            String file,
+            long release,
+            boolean applied,
+            String reason,
+            @Nullable KeyReport keys) {
 
         private static final int REASON_MAX = 1000;
 

@@ -9,10 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class UrlCredentialsTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             cannot open http://TOKEN@host/x.git: refused     | cannot open http://***@host/x.git: refused
             https://ann:p@ss@host:8443/x                     | https://***@host:8443/x
             https://ann:a/b+c@host/x                         | https://***@host/x

@@ -82,9 +82,10 @@ public final class FollowedFiles {
     public CompletableFuture<ConfigUpdate> readFile(Principal caller, InstanceSpec instance, String file) {
         Set<String> files = Set.of(file);
         var cached = subscriptions.findCached(caller, new SubscriptionService.Criteria(instance, files, true, 0));
-        return failOnTimeout(cached, STATE_SECONDS_MAX).thenCompose(found -> found.map(this::requireNoMasks)
-                .map(CompletableFuture::completedFuture)
-                .orElseGet(() -> now(caller, instance, files)));
+        return failOnTimeout(cached, STATE_SECONDS_MAX)
+                .thenCompose(found -> found.map(this::requireNoMasks)
+                        .map(CompletableFuture::completedFuture)
+                        .orElseGet(() -> now(caller, instance, files)));
     }
 
     /** A read of large files is refused when it arrives, or else waits for its turn. */

@@ -84,10 +84,13 @@ public final class HttpListener implements AutoCloseable {
                 vertx, options.timeouts().body(), streams.memory().requests());
         replies = new ReplyWriter(vertx, streams, options.timeouts().heartbeat());
         connections = new ConnectionLimiter(options.connectionsMax(), options.unauthenticatedPerAddressMax());
-        port = new SharedPort(vertx, serverOptions, server -> server.requestHandler(this::handle)
-                .invalidRequestHandler(this::refuseInvalid)
-                .webSocketHandshakeHandler(this::upgrade)
-                .connectionHandler(this::count));
+        port = new SharedPort(
+                vertx,
+                serverOptions,
+                server -> server.requestHandler(this::handle)
+                        .invalidRequestHandler(this::refuseInvalid)
+                        .webSocketHandshakeHandler(this::upgrade)
+                        .connectionHandler(this::count));
         return port.open();
     }
 

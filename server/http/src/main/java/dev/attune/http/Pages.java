@@ -71,9 +71,13 @@ public final class Pages implements Routes {
     static void mountPrefix(RouteTable table, String name) {
         String prefix = "/" + name + "/";
         table.facade(new Facade(name, prefix, false, Credential.NONE, Facade.FailureForm.PROBLEM));
-        table.add(Route.getAsync("/" + name, Permission.PUBLIC, name, request -> Reply.empty(308)
-                        .header("Location", proxyPrefix(request) + prefix)
-                        .now())
+        table.add(Route.getAsync(
+                        "/" + name,
+                        Permission.PUBLIC,
+                        name,
+                        request -> Reply.empty(308)
+                                .header("Location", proxyPrefix(request) + prefix)
+                                .now())
                 .returns(308)
                 .summary("Leads to " + prefix));
     }

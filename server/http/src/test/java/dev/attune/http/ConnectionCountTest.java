@@ -24,8 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 final class ConnectionCountTest {
     private static final int PLACES = 4;
-    private static final String UPGRADE =
-            """
+    private static final String UPGRADE = """
             GET /socket HTTP/1.1
             Host: x
             Connection: Upgrade

@@ -36,15 +36,25 @@ final class FacadeTest {
                         "text/plain",
                         Bytes.utf8(
                                 "toy: " + Json.tree(problem.body()).get("code").asText()))));
-        running.table.add(Route.getAsync(prefix + "greet/{who*}", Permission.READ, "greet", request -> Reply.bytes(
+        running.table.add(Route.getAsync(
+                        prefix + "greet/{who*}",
+                        Permission.READ,
+                        "greet",
+                        request -> Reply.bytes(
+                                        200,
+                                        "text/plain",
+                                        Bytes.utf8(request.query("word").orElse("hello") + " " + request.path("who")))
+                                .now())
+                .query("word", "instead of hello"));
+        running.table.add(Route.getAsync(
+                "/api/who",
+                Permission.READ,
+                "who",
+                request -> Reply.bytes(
                                 200,
                                 "text/plain",
-                                Bytes.utf8(request.query("word").orElse("hello") + " " + request.path("who")))
-                        .now())
-                .query("word", "instead of hello"));
-        running.table.add(Route.getAsync("/api/who", Permission.READ, "who", request -> Reply.bytes(
-                        200, "text/plain", Bytes.utf8(request.principal().name()))
-                .now()));
+                                Bytes.utf8(request.principal().name()))
+                        .now()));
         running.listen(HttpOptions.loopback(0));
     }
 
@@ -57,9 +67,15 @@ final class FacadeTest {
 
     @Test
     void connectionsOfOnePort_areDealtOutToTheEventLoops() throws Exception {
-        running.table.add(Route.getAsync("/loop", Permission.PUBLIC, "loop", request -> Reply.bytes(
-                        200, "text/plain", Bytes.utf8(Thread.currentThread().getName()))
-                .now()));
+        running.table.add(Route.getAsync(
+                "/loop",
+                Permission.PUBLIC,
+                "loop",
+                request -> Reply.bytes(
+                                200,
+                                "text/plain",
+                                Bytes.utf8(Thread.currentThread().getName()))
+                        .now()));
         serve("/toy/");
 
         Set<String> loops = new HashSet<>();
@@ -134,9 +150,11 @@ final class FacadeTest {
     @Test
     void idleJsonStream_staysOpenAndHasOnlyDocumentsAsChunks() throws Exception {
         CompletableFuture<SseStream> opened = new CompletableFuture<>();
-        running.table.add(
-                Route.getAsync("/lines", Permission.PUBLIC, "lines", request -> Reply.jsonLines(opened::complete)
-                        .now()));
+        running.table.add(Route.getAsync(
+                "/lines",
+                Permission.PUBLIC,
+                "lines",
+                request -> Reply.jsonLines(opened::complete).now()));
         running.listen(HttpOptions.loopback(0).withTimeouts(HttpTimeouts.usual().withIdle(Duration.ofSeconds(3))));
         try (RunningListener.Wire wire = running.connect()) {
             wire.send("GET /lines HTTP/1.1\nHost: x\nConnection: close\n\n");

@@ -36,8 +36,11 @@ final class Http2UpgradeTest {
             return Reply.bytes(200, "text/plain", Bytes.utf8("text")).now();
         }));
         running.table.add(Route.putAsync(
-                        "/echo", Permission.PUBLIC, "put", request -> Reply.bytes(200, "text/plain", request.body())
-                                .now())
+                        "/echo",
+                        Permission.PUBLIC,
+                        "put",
+                        request ->
+                                Reply.bytes(200, "text/plain", request.body()).now())
                 .body(1 << 20));
         port = running.listen(HttpOptions.loopback(0));
     }
@@ -69,8 +72,7 @@ final class Http2UpgradeTest {
     }
 
     private static void upgrade(RunningListener.Wire wire) throws IOException {
-        wire.send(
-                """
+        wire.send("""
                 GET /text HTTP/1.1
                 Host: node
                 Connection: Upgrade, HTTP2-Settings

@@ -31,9 +31,9 @@ import org.junit.jupiter.api.Test;
 final class HttpListenerTest {
     private final Vertx vertx = Vertx.vertx();
     private final RouteTable table = new RouteTable();
-    private final Authorizer authorizer = token -> CompletableFuture.supplyAsync(
-            () -> token.map(word -> new Principal(word, Optional.of(Role.parse(word)), word))
-                    .orElse(Principal.ANONYMOUS));
+    private final Authorizer authorizer = token -> CompletableFuture.supplyAsync(() -> token.map(
+                    word -> new Principal(word, Optional.of(Role.parse(word)), word))
+            .orElse(Principal.ANONYMOUS));
     private final HttpListener listener = new HttpListener(vertx, table, authorizer, new LiveStreams());
 
     @AfterEach
@@ -58,9 +58,11 @@ final class HttpListenerTest {
                 Permission.PUBLIC,
                 "late",
                 request -> CompletableFuture.supplyAsync(() -> Reply.empty(204).header("X-Broken", "a\0b"))));
-        table.add(Route.getAsync("/now", Permission.PUBLIC, "now", request -> Reply.empty(204)
-                .header("X-Broken", "a\0b")
-                .now()));
+        table.add(Route.getAsync(
+                "/now",
+                Permission.PUBLIC,
+                "now",
+                request -> Reply.empty(204).header("X-Broken", "a\0b").now()));
         table.add(Route.getAsync(
                 "/stream",
                 Permission.PUBLIC,
@@ -124,9 +126,11 @@ final class HttpListenerTest {
 
     @Test
     void trustedProxy_reportsTheClientsAddress_andHasNoLimitOfItsOwn() throws Exception {
-        table.add(Route.getAsync("/open", Permission.PUBLIC, "open", request -> Reply.empty(204)
-                .header("Client", request.address())
-                .now()));
+        table.add(Route.getAsync(
+                "/open",
+                Permission.PUBLIC,
+                "open",
+                request -> Reply.empty(204).header("Client", request.address()).now()));
         int port = listener.listen(HttpOptions.loopback(0)
                         .withUnauthenticatedPerAddressMax(1)
                         .withProxies(TrustedProxies.parse(List.of("127.0.0.0/8"))))

@@ -21,18 +21,29 @@ final class HttpRulesTest {
     @BeforeEach
     void routes() {
         running.table.add(Route.getAsync(
-                "/text", Permission.PUBLIC, "get", request -> Reply.bytes(200, "text/plain", Bytes.utf8("hello"))
+                "/text",
+                Permission.PUBLIC,
+                "get",
+                request -> Reply.bytes(200, "text/plain", Bytes.utf8("hello"))
                         .header("ETag", "\"3\"")
                         .now()));
         running.table.add(Route.putAsync(
-                        "/text", Permission.PUBLIC, "put", request -> Reply.bytes(200, "text/plain", request.body())
-                                .now())
+                        "/text",
+                        Permission.PUBLIC,
+                        "put",
+                        request ->
+                                Reply.bytes(200, "text/plain", request.body()).now())
                 .body(BODY_MAX));
-        running.table.add(Route.getAsync("/events", Permission.PUBLIC, "events", request -> Reply.events(stream -> {})
-                .now()));
         running.table.add(Route.getAsync(
-                "/copy", Permission.PUBLIC, "copy", request -> Reply.download("text/plain", out -> out.write('x'))
-                        .now()));
+                "/events",
+                Permission.PUBLIC,
+                "events",
+                request -> Reply.events(stream -> {}).now()));
+        running.table.add(Route.getAsync(
+                "/copy",
+                Permission.PUBLIC,
+                "copy",
+                request -> Reply.download("text/plain", out -> out.write('x')).now()));
         running.table.webSocket(new RouteTable.WebSocketRoute(
                 "/socket", Permission.READ, "socket", List.of("attune.v1"), (socket, principal) -> {}));
     }

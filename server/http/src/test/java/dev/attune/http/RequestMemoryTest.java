@@ -49,15 +49,21 @@ class RequestMemoryTest {
             handling.add(reply);
             return reply;
         }));
-        running.table.add(
-                Route.getAsync("/large", Permission.PUBLIC, "large", request -> Reply.bytes(200, "text/plain", content)
-                        .now()));
-        running.table.add(
-                Route.getAsync("/events", Permission.PUBLIC, "events", request -> Reply.events(stream::complete)
-                        .now()));
         running.table.add(Route.getAsync(
-                "/export", Permission.PUBLIC, "export", request -> Reply.download("text/plain", out -> out.write('x'))
-                        .now()));
+                "/large",
+                Permission.PUBLIC,
+                "large",
+                request -> Reply.bytes(200, "text/plain", content).now()));
+        running.table.add(Route.getAsync(
+                "/events",
+                Permission.PUBLIC,
+                "events",
+                request -> Reply.events(stream::complete).now()));
+        running.table.add(Route.getAsync(
+                "/export",
+                Permission.PUBLIC,
+                "export",
+                request -> Reply.download("text/plain", out -> out.write('x')).now()));
         running.table.add(Route.getAsync("/reserved", Permission.PUBLIC, "reserved", request -> {
             request.responseMemory().require(content.size());
             CompletableFuture<Reply> reply = new CompletableFuture<>();

@@ -23,9 +23,9 @@ final class RunningListener implements AutoCloseable {
     final RouteTable table = new RouteTable();
     final AtomicLong budgetBytes = new AtomicLong(1L << 30);
     final LiveStreams streams = new LiveStreams(new MemoryBudget(budgetBytes::get));
-    private final Authorizer authorizer = token -> CompletableFuture.supplyAsync(
-            () -> token.map(word -> new Principal(word, Optional.of(Role.parse(word)), word))
-                    .orElse(Principal.ANONYMOUS));
+    private final Authorizer authorizer = token -> CompletableFuture.supplyAsync(() -> token.map(
+                    word -> new Principal(word, Optional.of(Role.parse(word)), word))
+            .orElse(Principal.ANONYMOUS));
     final HttpListener listener = new HttpListener(vertx, table, authorizer, streams);
     private int port;
 

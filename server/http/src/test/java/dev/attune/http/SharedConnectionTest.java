@@ -35,11 +35,15 @@ final class SharedConnectionTest {
         running.table.add(Route.putAsync(
                 "/text", Permission.PUBLIC, "put", request -> Reply.empty(204).now()));
         running.table.add(Route.getAsync("/never", Permission.PUBLIC, "never", request -> pending));
-        running.table.add(Route.getAsync("/events", Permission.PUBLIC, "events", request -> Reply.events(opened -> {
-                    opened.onClose(() -> ended.set(true));
-                    stream.complete(opened);
-                })
-                .now()));
+        running.table.add(Route.getAsync(
+                "/events",
+                Permission.PUBLIC,
+                "events",
+                request -> Reply.events(opened -> {
+                            opened.onClose(() -> ended.set(true));
+                            stream.complete(opened);
+                        })
+                        .now()));
     }
 
     @AfterEach

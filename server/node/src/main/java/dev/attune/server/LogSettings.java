@@ -19,16 +19,14 @@ final class LogSettings {
     private String format = "text";
 
     void install() {
-        Level least =
-                switch (level.toLowerCase(Locale.ROOT)) {
-                    case "debug" -> Level.FINE;
-                    case "info" -> Level.INFO;
-                    case "warn", "warning" -> Level.WARNING;
-                    case "error" -> Level.SEVERE;
-                    default ->
-                        throw new IllegalArgumentException(
-                                "--log-level: " + level + " (expected: debug, info, warn or error)");
-                };
+        Level least = switch (level.toLowerCase(Locale.ROOT)) {
+            case "debug" -> Level.FINE;
+            case "info" -> Level.INFO;
+            case "warn", "warning" -> Level.WARNING;
+            case "error" -> Level.SEVERE;
+            default ->
+                throw new IllegalArgumentException("--log-level: " + level + " (expected: debug, info, warn or error)");
+        };
         if (!format.matches("(?i)text|json"))
             throw new IllegalArgumentException("--log-format: " + format + " (expected: text or json)");
         LogFormat.install(least, format.equalsIgnoreCase("json"));

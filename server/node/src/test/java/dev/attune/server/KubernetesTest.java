@@ -139,10 +139,7 @@ final class KubernetesTest {
     void everyObject_hasTheNamespace_alsoThoseOfTheManual(@TempDir Path folder) throws Exception {
         String gateway = Files.readString(MANUAL).replaceFirst("(?s).*gateway-values.yaml\n(.*?)```.*", "$1");
 
-        String rendered = renderFile(
-                folder,
-                gateway
-                        + """
+        String rendered = renderFile(folder, gateway + """
                         workloadIdentity: true
                         ingress: {host: a}
                         networkPolicy: {enabled: true}

@@ -154,9 +154,10 @@ final class WorkflowPermissionsTest {
     private void promotions(
             FileServices files, SettingsService settings, ChangeService changes, RolloutOperations rollouts) {
         DraftRequest draft = new DraftRequest("a: 1", null, null, null);
-        matrix.row("DraftService.edit/3", Set.of(Verb.READ), by -> new DraftService(
-                        new KeyspaceClient(store), files.reader())
-                .edit(by, FILE, draft));
+        matrix.row(
+                "DraftService.edit/3",
+                Set.of(Verb.READ),
+                by -> new DraftService(new KeyspaceClient(store), files.reader()).edit(by, FILE, draft));
         var service = new PromotionService(
                 new KeyspaceClient(store),
                 files,

@@ -30,8 +30,7 @@ import java.util.concurrent.Future;
 public final class CompanyLoad {
     private static final String API = "/api/v1/envs/bench";
     private static final String CONTENT = "edition: %s\n" + SpringMeters.POOL_KEY + ": 4\n";
-    private static final String POLICY =
-            """
+    private static final String POLICY = """
             kind: TuningPolicy
             metadata: {name: pool, app: %s}
             spec: {preset: connection-pool, mode: auto, envelope: [4, 1000]}

@@ -213,8 +213,7 @@ interface Contender {
 
     /** ZooKeeper from jars, with its defaults and no limit on connections from one address. */
     record ZooKeeper(String classPath) implements Contender {
-        private static final String CONFIGURATION =
-                """
+        private static final String CONFIGURATION = """
                 tickTime=2000
                 initLimit=10
                 syncLimit=5

@@ -131,12 +131,14 @@ enum Dialect {
                                 .on(1, false)));
             case NACOS_HTTP -> new Change(ANSWERED, () -> nacosPoll(md5(text)));
             case NACOS_GRPC ->
-                new Change("ConfigChangeNotifyRequest", () -> nacosOpening()
-                        .concat(nacosCall(
-                                        "ConfigBatchListenRequest",
-                                        "\"configListenContexts\": [{" + NACOS_KEY + ", \"md5\": \"" + md5(text)
-                                                + "\"}]")
-                                .on(3, true)));
+                new Change(
+                        "ConfigChangeNotifyRequest",
+                        () -> nacosOpening()
+                                .concat(nacosCall(
+                                                "ConfigBatchListenRequest",
+                                                "\"configListenContexts\": [{" + NACOS_KEY + ", \"md5\": \"" + md5(text)
+                                                        + "\"}]")
+                                        .on(3, true)));
             case OFREP -> new Change("data:", () -> get("/ofrep/v1/events"));
             case FLAGD ->
                 new Change(

@@ -13,12 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The benchmarks of large fleets and regions. Each starts its own nodes through the launcher. */
-@Command(
-        name = "FleetBenchmark",
-        mixinStandardHelpOptions = true,
-        footerHeading = "%nScenarios:%n",
-        footer =
-                """
+@Command(name = "FleetBenchmark", mixinStandardHelpOptions = true, footerHeading = "%nScenarios:%n", footer = """
                 release  Three voters and two read replicas serve simulated instances. Each
                          decodes 20 keys and reports its status.
                 heap     The same, with a fifth of the instances added in each round.

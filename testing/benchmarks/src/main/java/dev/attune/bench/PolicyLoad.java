@@ -94,10 +94,7 @@ public final class PolicyLoad {
 
     private static String policies(int app, int tick) {
         StringBuilder all = new StringBuilder();
-        for (int i = 0; i < POLICIES_OF_ONE; i++)
-            all.append(String.format(
-                    Locale.ROOT,
-                    """
+        for (int i = 0; i < POLICIES_OF_ONE; i++) all.append(String.format(Locale.ROOT, """
                     ---
                     kind: TuningPolicy
                     metadata: {name: p%1$d, app: app%2$d}
@@ -109,11 +106,7 @@ public final class PolicyLoad {
                       goal: {metric: 'avg(level%1$d, 30s)', below: %3$s, kind: soft, gain: 0.001}
                       guards: [{name: p95, expr: 'quantile(0.95, request_seconds, 30s)', margin: 10%%}]
                       limits: {tick: %4$ds}
-                    """,
-                    i,
-                    app,
-                    GOAL,
-                    tick));
+                    """, i, app, GOAL, tick));
         return all.toString();
     }
 

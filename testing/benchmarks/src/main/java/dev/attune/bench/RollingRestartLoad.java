@@ -37,8 +37,9 @@ record RollingRestartLoad(LaunchedCluster cluster, RoundTable results) {
     }
 
     private double measureImbalance(List<AttuneClient> clients) throws Exception {
-        LaunchedCluster.await("all clients", () -> clients.stream()
-                .allMatch(each -> each.connectionStatus().startsWith("connected to")));
+        LaunchedCluster.await(
+                "all clients",
+                () -> clients.stream().allMatch(each -> each.connectionStatus().startsWith("connected to")));
         Map<String, Long> byNode =
                 clients.stream().collect(Collectors.groupingBy(AttuneClient::connectionStatus, Collectors.counting()));
         return (double) Collections.max(byNode.values()) * cluster.nodes().size() / clients.size();

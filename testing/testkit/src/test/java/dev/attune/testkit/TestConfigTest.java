@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 final class TestConfigTest {
-    private record Pool(int min, int max, @DefaultValue("5s") Duration patience) {
+    private record Pool(
+            int min, int max, @DefaultValue("5s") Duration patience) {
         Pool {
             if (min > max) throw new IllegalArgumentException("min: " + min + " (expected: <= " + max + ")");
         }

@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param removals the files that the agent has written and that are no longer wanted
  * @param lockout says which file the program may be unable to read afterwards; null if there is none
  */
-record DirectoryPlan(Set<String> managed, Map<String, Write> writes, Set<String> removals, @Nullable String lockout) {
+record DirectoryPlan(
+        Set<String> managed,
+        Map<String, Write> writes,
+        Set<String> removals,
+        @Nullable String lockout) {
     static final DirectoryPlan NO_CHANGE = new DirectoryPlan(Set.of(), Map.of(), Set.of(), null);
 
     /** The content, mode and owner of one file. */

@@ -175,8 +175,9 @@ public final class FileRenderer {
     }
 
     private static Bytes replace(FileLayer layer, Pattern pieces) {
-        return KeyEdits.mapped(Document.of(layer, ParseLimits.DEFAULT), (key, value) -> pieces.matcher(value)
-                .replaceAll(piece -> {
+        return KeyEdits.mapped(
+                Document.of(layer, ParseLimits.DEFAULT),
+                (key, value) -> pieces.matcher(value).replaceAll(piece -> {
                     String escaped = Objects.requireNonNull(layer.replaced().get(piece.group()));
                     return Matcher.quoteReplacement(escaped.replace("$${", "${"));
                 }));

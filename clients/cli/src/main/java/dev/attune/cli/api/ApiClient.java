@@ -381,8 +381,9 @@ public final class ApiClient {
 
     /** Works like {@link #delivery}, and also says if no instance was there to check a checked write. */
     public Optional<String> describeDelivery() {
-        return delivery().or(() -> Optional.of("not checked: no voting instance is connected")
-                .filter(text -> votes.equals(OptionalLong.of(0))));
+        return delivery()
+                .or(() -> Optional.of("not checked: no voting instance is connected")
+                        .filter(text -> votes.equals(OptionalLong.of(0))));
     }
 
     private String nextRequestId() {

@@ -114,7 +114,11 @@ public final class ConnectionSettings {
     }
 
     /** A token and where it was found. */
-    private record Token(String text, String origin, @Nullable Path file, @Nullable GitHubIdentity identity) {
+    private record Token(
+            String text,
+            String origin,
+            @Nullable Path file,
+            @Nullable GitHubIdentity identity) {
         static Token of(String text, String origin) {
             return new Token(TextFile.secret("the token in " + origin, text), origin, null, null);
         }

@@ -86,7 +86,10 @@ public final class TimedResponseBody extends InputStream {
         }
     }
 
-    private record Arrival(List<ByteBuffer> bytes, boolean isLast, @Nullable Throwable failure) {}
+    private record Arrival(
+            List<ByteBuffer> bytes,
+            boolean isLast,
+            @Nullable Throwable failure) {}
 
     /** Receives the body from the JDK's client, on the client's threads. */
     private final class Receiver implements HttpResponse.BodySubscriber<InputStream> {

@@ -500,8 +500,10 @@ public final class ApplyPlanner {
         List<ApplyPlan.Step> steps = new ArrayList<>();
         Set<PlannedFile> earlier = new HashSet<>();
         try (Progress progress = terminal.progress("validating files", differing.size())) {
-            for (List<List<PlannedFile>> part :
-                    ReleaseOrder.split(order.group(differing), CHANGES_PER_REQUEST, change -> change.stream()
+            for (List<List<PlannedFile>> part : ReleaseOrder.split(
+                    order.group(differing),
+                    CHANGES_PER_REQUEST,
+                    change -> change.stream()
                             .mapToInt(each -> PlannedFile.sizeOf(each.desired()))
                             .sum())) {
                 Map<String, PlannedFile> own = new LinkedHashMap<>();

@@ -48,10 +48,11 @@ final class StarterAdvisor {
 
     StarterAdvisor(ImportedEnvironment imported) {
         this.imported = imported;
-        imported.files().forEach((file, content) -> applications
-                .computeIfAbsent(file.application(), any -> new TreeMap<>())
-                .computeIfAbsent(file.cluster(), any -> new TreeMap<>())
-                .put(file.file(), parse(file, content)));
+        imported.files()
+                .forEach((file, content) -> applications
+                        .computeIfAbsent(file.application(), any -> new TreeMap<>())
+                        .computeIfAbsent(file.cluster(), any -> new TreeMap<>())
+                        .put(file.file(), parse(file, content)));
     }
 
     private DesiredSettings findSettings(String application, String file) {

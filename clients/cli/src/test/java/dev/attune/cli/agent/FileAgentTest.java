@@ -234,10 +234,7 @@ final class FileAgentTest {
                         .keys())
                 .containsEntry("db", "db: 1")
                 .containsEntry("home", "${HOME}");
-        assertThat(conf.resolve("all.json"))
-                .content()
-                .isEqualToIgnoringWhitespace(
-                        """
+        assertThat(conf.resolve("all.json")).content().isEqualToIgnoringWhitespace("""
                         {"db": "db: 1", "home": "${HOME}", "size": 5, "zip": "7", "tls": "off",
                          "hosts": ["a"], "none": [], "pool": {"url": "db: 1/x"}}
                         """);

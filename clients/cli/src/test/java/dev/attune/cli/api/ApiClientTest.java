@@ -108,8 +108,7 @@ final class ApiClientTest {
 
     @Test
     void instanceThatLeftDuringAWrite_isNotCounted_unlikeALostOne() {
-        String rollout =
-                """
+        String rollout = """
                 {"number": 1, "environment": "prod", "phase": "COMMITTED", "step": 3, "stage": 0, "paused": false,
                  "ended": true, "reason": "", "author": "ann", "message": "", "targets": 5, "created": "", "moved": "",
                  "strategy": "checked", "files": [], "states": {"APPLIED": 3, "LOST": 2}, "left": 1}

@@ -12,7 +12,8 @@ final class ChangeListeners {
     private final List<Registered> listeners = new CopyOnWriteArrayList<>();
 
     /** @param since also distinguishes two registrations of the same listener */
-    private record Registered(ConfigListener listener, @Nullable String key, AtomicLong since) {}
+    private record Registered(
+            ConfigListener listener, @Nullable String key, AtomicLong since) {}
 
     /**
      * Adds a listener.

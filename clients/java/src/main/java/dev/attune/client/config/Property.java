@@ -18,7 +18,8 @@ public final class Property<T> {
     private volatile @Nullable Parsed<T> parsed;
 
     /** A value as parsed from one snapshot. */
-    private record Parsed<T>(ConfigSnapshot snapshot, @Nullable T value) {}
+    private record Parsed<T>(
+            ConfigSnapshot snapshot, @Nullable T value) {}
 
     Property(Config config, String key, ValueType<T> type) {
         this.config = config;

@@ -170,15 +170,14 @@ public final class Participation<S> {
         if (kind != Directive.Kind.DRY_RUN) {
             Talk<S> talk = talk(directive.rollout());
             boolean write = directive.rollout() >= Directive.FIRST_WRITE;
-            boolean abstains =
-                    switch (kind) {
-                        case PREPARE -> true;
-                        case STAGE, ABORT -> write || talk.abstained != null;
-                        case COMMIT ->
-                            (write || talk.abstained == Directive.Kind.STAGE)
-                                    && !directive.restarts().includes(RestartScope.CHANGED);
-                        default -> false;
-                    };
+            boolean abstains = switch (kind) {
+                case PREPARE -> true;
+                case STAGE, ABORT -> write || talk.abstained != null;
+                case COMMIT ->
+                    (write || talk.abstained == Directive.Kind.STAGE)
+                            && !directive.restarts().includes(RestartScope.CHANGED);
+                default -> false;
+            };
             if (!abstains || talk.accepted != null || directive.step() < talk.step) return Optional.empty();
             talk.step = directive.step();
             talk.abstained = kind;

@@ -127,8 +127,9 @@ public final class Signals {
     public void jvm() {
         gauge("jvm.memory.used.bytes", () -> heap().getUsed(), "area", "heap");
         gauge("jvm.memory.max.bytes", () -> heap().getMax(), "area", "heap");
-        gauge("jvm.threads.live.threads", () -> ManagementFactory.getThreadMXBean()
-                .getThreadCount());
+        gauge(
+                "jvm.threads.live.threads",
+                () -> ManagementFactory.getThreadMXBean().getThreadCount());
     }
 
     private static MemoryUsage heap() {

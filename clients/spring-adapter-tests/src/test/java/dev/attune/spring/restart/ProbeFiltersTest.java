@@ -42,8 +42,10 @@ class ProbeFiltersTest {
         @Bean
         RouterFunction<ServerResponse> routes() {
             return RouterFunctions.route()
-                    .GET("/*", request -> ServerResponse.status(request.path().equals("/ready") ? 200 : 503)
-                            .build())
+                    .GET(
+                            "/*",
+                            request -> ServerResponse.status(request.path().equals("/ready") ? 200 : 503)
+                                    .build())
                     .build();
         }
     }

@@ -72,9 +72,10 @@ public final class AttuneMetrics implements MeterBinder, ApplicationListener<Att
 
     private void refresh() {
         List<MultiGauge.Row<?>> rows = new ArrayList<>();
-        status.subscriptions().forEach((name, config) -> status.activeFiles(name)
-                .forEach(file -> rows.add(
-                        MultiGauge.Row.of(Tags.of("application", name, "file", file.file()), file.release()))));
+        status.subscriptions()
+                .forEach((name, config) -> status.activeFiles(name)
+                        .forEach(file -> rows.add(
+                                MultiGauge.Row.of(Tags.of("application", name, "file", file.file()), file.release()))));
         releases.forEach(each -> each.register(rows, true));
     }
 }

@@ -28,9 +28,11 @@ public final class AttuneJmsSignalsAutoConfiguration {
     @Bean
     ApplicationListener<ContextRefreshedEvent> attuneJmsSignals(
             AttuneConnection connection, ObjectProvider<JmsListenerEndpointRegistry> registries) {
-        return event -> connection.signals().ifPresent(signals -> registries.stream()
-                .flatMap(each -> each.getListenerContainers().stream())
-                .filter(AbstractMessageListenerContainer.class::isInstance)
-                .forEach(each -> JmsListenerTimer.addTo((AbstractMessageListenerContainer) each, signals)));
+        return event -> connection
+                .signals()
+                .ifPresent(signals -> registries.stream()
+                        .flatMap(each -> each.getListenerContainers().stream())
+                        .filter(AbstractMessageListenerContainer.class::isInstance)
+                        .forEach(each -> JmsListenerTimer.addTo((AbstractMessageListenerContainer) each, signals)));
     }
 }

@@ -54,8 +54,9 @@ public final class AttuneSignalsAutoConfiguration {
     SignalMeterRegistry attuneSignalMeterRegistry(
             AttuneConnection connection, ReadinessGauge readiness, RequestGauge requests) {
         SignalMeterRegistry registry = new SignalMeterRegistry();
-        connection.signals().ifPresent(signals -> List.of(readiness, requests, registry)
-                .forEach(signals::source));
+        connection
+                .signals()
+                .ifPresent(signals -> List.of(readiness, requests, registry).forEach(signals::source));
         return registry;
     }
 }

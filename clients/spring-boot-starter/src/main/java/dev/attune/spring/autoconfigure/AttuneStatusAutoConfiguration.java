@@ -23,9 +23,11 @@ public final class AttuneStatusAutoConfiguration {
     @Bean
     AttuneStatus attuneStatus(
             AttuneConnection connection, ConfigurableEnvironment environment, ReleaseSwitch releases) {
-        return new AttuneStatus(connection, environment, Clock.systemUTC(), () -> releases.adapters()
-                .map(AdapterRegistry::all)
-                .orElse(List.of()));
+        return new AttuneStatus(
+                connection,
+                environment,
+                Clock.systemUTC(),
+                () -> releases.adapters().map(AdapterRegistry::all).orElse(List.of()));
     }
 
     /** Registers the endpoint when Spring Boot Actuator is present. */

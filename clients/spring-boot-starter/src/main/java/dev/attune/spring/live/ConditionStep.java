@@ -219,10 +219,12 @@ final class ConditionStep implements ReleaseStep {
         if (candidates.stream().anyMatch(each -> own.contains(each.name()) && switched.test(each))) return true;
         List<String> enablers = registrations.get().findEnablers(bean);
         return !enablers.isEmpty()
-                && enablers.stream().allMatch(name -> candidates.stream()
-                        .anyMatch(each -> each.name().equals(name) && switched.test(each)))
-                && findSwitched(false).stream().noneMatch(each -> PropertiesRegistrations.listEnabled(each.element())
-                        .contains(typeOf(bean)));
+                && enablers.stream()
+                        .allMatch(name ->
+                                candidates.stream().anyMatch(each -> each.name().equals(name) && switched.test(each)))
+                && findSwitched(false).stream()
+                        .noneMatch(each -> PropertiesRegistrations.listEnabled(each.element())
+                                .contains(typeOf(bean)));
     }
 
     private Optional<String> findMissingBean(List<ConditionalSource> added, List<ConditionalSource> removed) {

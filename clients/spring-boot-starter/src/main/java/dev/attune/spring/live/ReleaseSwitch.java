@@ -110,8 +110,9 @@ public final class ReleaseSwitch
         steps.add(new StartupReadAnalyzer(context.getBeanFactory(), System::nanoTime));
         rejectsRestarts = environment.getProperty(REJECT_UNVERIFIED, Boolean.class, false);
         if (environment.getProperty("attune.signals.enabled", Boolean.class, true))
-            connection.signals().ifPresent(signals -> enabled.all()
-                    .forEach(adapter -> signals.source(adapter::collectMetrics)));
+            connection
+                    .signals()
+                    .ifPresent(signals -> enabled.all().forEach(adapter -> signals.source(adapter::collectMetrics)));
         for (String application : connection.applications()) {
             Config config = connection.config(application);
             Participant participant = new Participant(application, config.snapshot(), conditions, bindingSteps);
@@ -259,8 +260,10 @@ public final class ReleaseSwitch
                 if (!found.isEmpty()) return found;
                 stopIfDryRunCancelled();
                 PropertyDiff diff = new PropertyDiff(connection, environment, application, effective);
-                Set<ConfigurationPropertyName> inputs =
-                        connection.inspect(application, effective.after(), () -> steps.stream()
+                Set<ConfigurationPropertyName> inputs = connection.inspect(
+                        application,
+                        effective.after(),
+                        () -> steps.stream()
                                 .flatMap(step -> step.findExpressionInputs(diff).stream())
                                 .collect(Collectors.toSet()));
                 List<String> keys = diff.releasedKeys().stream()

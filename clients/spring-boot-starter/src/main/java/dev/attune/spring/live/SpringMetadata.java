@@ -66,9 +66,11 @@ final class SpringMetadata {
     /** Returns false for a key of an absent library. Spring Boot declares the keys of all the connection pools that it supports. */
     boolean isInstalled(Declaration declaration) {
         return declaration.sourceType.isEmpty()
-                || presentClasses.computeIfAbsent(declaration.sourceType, type -> context.getResource(
-                                "classpath:" + ClassUtils.convertClassNameToResourcePath(type) + ".class")
-                        .exists());
+                || presentClasses.computeIfAbsent(
+                        declaration.sourceType,
+                        type -> context.getResource(
+                                        "classpath:" + ClassUtils.convertClassNameToResourcePath(type) + ".class")
+                                .exists());
     }
 
     private static Map<ConfigurationPropertyName, Declaration> load(ApplicationContext context) {

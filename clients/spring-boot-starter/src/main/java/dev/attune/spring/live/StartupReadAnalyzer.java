@@ -84,17 +84,17 @@ final class StartupReadAnalyzer implements ReleaseStep {
         }));
         // The forecast of all keys at startup lists only those that certainly have no effect.
         if (attempt.diff().isHypothetical()) return;
-        holders.forEach(
-                (holder, keys) -> report(attempt, holder, keys, () -> {
-                    checkpoint.run();
-                    if (holder.members().stream().anyMatch(each -> classes.read(each.getDeclaringClass())
-                            .methods()
-                            .isEmpty())) return Optional.of(unsearchable(holder));
-                    return new CopySearch(classes, findCode(checkpoint), holder, recreated)
-                            .findCopy()
-                            .map(detail -> new Finding(holder.bean(), Effect.UNKNOWN, detail))
-                            .or(() -> classes.hasUnreadable() ? Optional.of(unsearchable(holder)) : Optional.empty());
-                }));
+        holders.forEach((holder, keys) -> report(attempt, holder, keys, () -> {
+            checkpoint.run();
+            if (holder.members().stream()
+                    .anyMatch(each ->
+                            classes.read(each.getDeclaringClass()).methods().isEmpty()))
+                return Optional.of(unsearchable(holder));
+            return new CopySearch(classes, findCode(checkpoint), holder, recreated)
+                    .findCopy()
+                    .map(detail -> new Finding(holder.bean(), Effect.UNKNOWN, detail))
+                    .or(() -> classes.hasUnreadable() ? Optional.of(unsearchable(holder)) : Optional.empty());
+        }));
     }
 
     private static void report(

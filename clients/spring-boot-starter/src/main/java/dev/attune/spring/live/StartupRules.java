@@ -284,10 +284,13 @@ final class StartupRules {
 
     /** Covers both forms of a list: comma-separated and indexed. */
     private static Rule<String> requiresEach(String keys, String expected, Predicate<String> accepts) {
-        return requires(keys + "(\\[\\d+])?", expected, list -> Arrays.stream(list.split(","))
-                .map(String::strip)
-                .filter(each -> !each.isEmpty())
-                .allMatch(accepts));
+        return requires(
+                keys + "(\\[\\d+])?",
+                expected,
+                list -> Arrays.stream(list.split(","))
+                        .map(String::strip)
+                        .filter(each -> !each.isEmpty())
+                        .allMatch(accepts));
     }
 
     private boolean isSetTo(String key, String value) {

@@ -32,12 +32,14 @@ public final class RestartShutdown implements Runnable {
         this.context = context;
         this.drain = drain;
         this.disconnect = disconnect;
-        timeout = findSetting("attune.restart.shutdown-timeout").orElseGet(() -> DESTROY_TIMEOUT
-                .plus(findSetting("spring.lifecycle.timeout-per-shutdown-phase").orElse(SPRING_PHASE_TIMEOUT))
-                .plus(findSetting("spring.task.execution.shutdown.await-termination-period")
-                        .orElse(Duration.ZERO))
-                .plus(findSetting("spring.task.scheduling.shutdown.await-termination-period")
-                        .orElse(Duration.ZERO)));
+        timeout = findSetting("attune.restart.shutdown-timeout")
+                .orElseGet(() -> DESTROY_TIMEOUT
+                        .plus(findSetting("spring.lifecycle.timeout-per-shutdown-phase")
+                                .orElse(SPRING_PHASE_TIMEOUT))
+                        .plus(findSetting("spring.task.execution.shutdown.await-termination-period")
+                                .orElse(Duration.ZERO))
+                        .plus(findSetting("spring.task.scheduling.shutdown.await-termination-period")
+                                .orElse(Duration.ZERO)));
     }
 
     private BindResult<Duration> findSetting(String key) {

@@ -101,7 +101,9 @@ public record AttuneProperties(
      * @param excluded Prefixes of @ConfigurationProperties beans that keep the values they started with.
      */
     public record Live(
-            @DefaultValue("true") boolean values, @DefaultValue("true") boolean properties, List<String> excluded) {
+            @DefaultValue("true") boolean values,
+            @DefaultValue("true") boolean properties,
+            List<String> excluded) {
         /** Takes a missing list as empty. */
         public Live {
             excluded = Objects.requireNonNullElse(excluded, List.of());

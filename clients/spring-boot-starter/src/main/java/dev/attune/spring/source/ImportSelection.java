@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param file the only file, or the file whose variant for the profile is selected; null for all files
  * @param profile the Spring profile; null for the files that all profiles read
  */
-record ImportSelection(String application, @Nullable String file, @Nullable String profile) {
+record ImportSelection(
+        String application, @Nullable String file, @Nullable String profile) {
     /** Returns the unique name of this selection, for property sources and messages. */
     String sourceName() {
         if (file != null) return "attune:" + application + "/" + exactName(file);

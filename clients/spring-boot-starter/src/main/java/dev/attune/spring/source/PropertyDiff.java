@@ -80,8 +80,10 @@ public final class PropertyDiff {
         this.application = application;
         this.change = change;
         // This also adds the property sources that the new snapshot needs, so it comes before the views.
-        this.importedKeys = connection.trying(application, change, () -> Objects.requireNonNull(connection.trial())
-                .changedKeys());
+        this.importedKeys = connection.trying(
+                application,
+                change,
+                () -> Objects.requireNonNull(connection.trial()).changedKeys());
         releasedKeys.addAll(importedKeys);
         this.releasedFiles = hypothetical ? change.after().files().keySet() : change.changedFiles();
         for (String file : releasedFiles) releasedKeys.addAll(changedKeysOf(file));

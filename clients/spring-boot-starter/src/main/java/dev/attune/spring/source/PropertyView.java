@@ -52,7 +52,10 @@ public final class PropertyView {
      *
      * @param text with unresolved placeholders; null for a list element that the winning list does not have
      */
-    public record Winner(PropertySource<?> source, @Nullable String text, @Nullable Origin origin) {}
+    public record Winner(
+            PropertySource<?> source,
+            @Nullable String text,
+            @Nullable Origin origin) {}
 
     /** Creates a view of the property sources that the environment has now. */
     public PropertyView(ConfigurableEnvironment environment) {

@@ -69,9 +69,13 @@ final class StartupListener implements ApplicationListener<SpringApplicationEven
                         .forEach(source -> environment.getPropertySources().remove(source.getName()));
         if (connection.isReading()) requireSameEnvironment(connection.properties(), environment);
         if (connection.isReading() && !context.isActive())
-            connection.reads().runAs(KeyReadLog.KeyReader.IGNORED, () -> new LateSettingsChecker(environment)
-                    .compareWith(connection)
-                    .forEach(LOG::warn));
+            connection
+                    .reads()
+                    .runAs(
+                            KeyReadLog.KeyReader.IGNORED,
+                            () -> new LateSettingsChecker(environment)
+                                    .compareWith(connection)
+                                    .forEach(LOG::warn));
         connection.reads().attributeOtherReadsTo(KeyReadLog.KeyReader.STARTUP);
         // Spring Cloud repeats the event after the refresh.
         if (connection.isReading() && !connection.isClosed() && !context.isActive())

@@ -68,8 +68,7 @@ final class KafkaBrokerTest {
 
     @BeforeEach
     void startBroker(@TempDir Path directory) throws Exception {
-        String settings =
-                """
+        String settings = """
                 process.roles=broker,controller
                 node.id=1
                 listeners=PLAINTEXT://127.0.0.1:%1$s,CONTROLLER://127.0.0.1:%2$s
@@ -83,9 +82,7 @@ final class KafkaBrokerTest {
                 group.initial.rebalance.delay.ms=0
                 """;
         Files.writeString(directory.resolve("kafka.properties"), settings.formatted(port, Ports.free()));
-        Files.writeString(
-                directory.resolve("logback.xml"),
-                """
+        Files.writeString(directory.resolve("logback.xml"), """
                 <configuration>
                   <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
                     <encoder><pattern>%level %msg%n</pattern></encoder>

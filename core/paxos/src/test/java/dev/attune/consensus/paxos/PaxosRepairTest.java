@@ -54,9 +54,11 @@ final class PaxosRepairTest {
             assertThat(directory.resolve(damaged.value()).resolve("log-damaged-1"))
                     .isDirectory();
             await("it votes again", () -> cluster.log(damaged).status().role() == LogStatus.Role.FOLLOWER);
-            await("it has the state", () -> cluster.machine(damaged)
-                    .journal()
-                    .equals(cluster.machine(leader).journal()));
+            await(
+                    "it has the state",
+                    () -> cluster.machine(damaged)
+                            .journal()
+                            .equals(cluster.machine(leader).journal()));
             await(
                     "that is on disk",
                     () -> !Files.exists(directory.resolve(damaged.value()).resolve("repairing")));

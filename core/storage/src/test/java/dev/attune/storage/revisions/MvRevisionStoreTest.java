@@ -119,8 +119,9 @@ final class MvRevisionStoreTest {
 
             assertThat(store.fileBytes()).isEqualTo(before);
             assertThat(store.get(999, 0)).isEqualTo(Bytes.utf8("value999"));
-            assertThatThrownBy(store::freeze).isInstanceOfSatisfying(AttuneException.class, e -> assertThat(e.code())
-                    .isEqualTo(ErrorCode.NO_SPACE));
+            assertThatThrownBy(store::freeze)
+                    .isInstanceOfSatisfying(
+                            AttuneException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.NO_SPACE));
 
             usable.set(Long.MAX_VALUE);
             store.freeze().close();

@@ -10,4 +10,5 @@ public record BrowserSessionInfo(
         @Nullable String expires,
         @Nullable String name,
         boolean open,
+
         @JsonPropertyDescription("local, ldap or oidc; absent for a token.") @Nullable String login) {}

@@ -6,4 +6,6 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 /** A new token. */
 public record CreatedToken(
         @JsonUnwrapped TokenInfo info,
-        @JsonPropertyDescription("The secret, which is returned only once.") String token) {}
+
+        @JsonPropertyDescription("The secret, which is returned only once.")
+        String token) {}

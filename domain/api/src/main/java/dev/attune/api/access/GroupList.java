@@ -13,5 +13,6 @@ public record GroupList(List<Entry> groups) {
             String name,
             @Nullable List<KeyGrantInfo> keys,
             List<GrantInfo> grants,
+
             @JsonPropertyDescription("For If-Match.") @Nullable String etag) {}
 }

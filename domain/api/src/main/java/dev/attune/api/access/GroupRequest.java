@@ -6,4 +6,5 @@ import org.jspecify.annotations.Nullable;
 
 /** Replaces the grants of a group. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record GroupRequest(@Nullable List<GrantRequest> grants, @Nullable List<KeyGrantRequest> keys) {}
+public record GroupRequest(
+        @Nullable List<GrantRequest> grants, @Nullable List<KeyGrantRequest> keys) {}

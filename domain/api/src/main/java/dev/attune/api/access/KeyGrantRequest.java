@@ -7,4 +7,6 @@ import org.jspecify.annotations.Nullable;
 /** A grant on raw keys. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record KeyGrantRequest(
-        @JsonPropertyDescription("Required; empty for all keys.") @Nullable String prefix, @Nullable Boolean write) {}
+        @JsonPropertyDescription("Required; empty for all keys.") @Nullable String prefix,
+
+        @Nullable Boolean write) {}

@@ -8,4 +8,6 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LoginProvider(
         @JsonPropertyDescription("The OpenID Connect provider; absent if none is configured.") @Nullable String provider,
-        @JsonPropertyDescription("Whether there are local users or an LDAP server.") boolean passwords) {}
+
+        @JsonPropertyDescription("Whether there are local users or an LDAP server.")
+        boolean passwords) {}

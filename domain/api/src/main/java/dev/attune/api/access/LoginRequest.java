@@ -5,4 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Exchanges the provider's authorization code for a token. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record LoginRequest(@Nullable String redirectUri, @Nullable String code, @Nullable String verifier) {}
+public record LoginRequest(
+        @Nullable String redirectUri,
+        @Nullable String code,
+        @Nullable String verifier) {}

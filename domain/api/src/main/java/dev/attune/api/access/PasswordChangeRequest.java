@@ -5,4 +5,5 @@ import org.jspecify.annotations.Nullable;
 
 /** Changes the caller's own password. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record PasswordChangeRequest(@Nullable String current, @Nullable String password) {}
+public record PasswordChangeRequest(
+        @Nullable String current, @Nullable String password) {}

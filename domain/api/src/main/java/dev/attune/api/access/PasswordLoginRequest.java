@@ -5,4 +5,5 @@ import org.jspecify.annotations.Nullable;
 
 /** Exchanges the password of a local or LDAP user for a token. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record PasswordLoginRequest(@Nullable String name, @Nullable String password) {}
+public record PasswordLoginRequest(
+        @Nullable String name, @Nullable String password) {}

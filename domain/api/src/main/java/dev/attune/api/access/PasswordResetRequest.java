@@ -6,4 +6,5 @@ import org.jspecify.annotations.Nullable;
 
 /** Replaces the password of a user. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record PasswordResetRequest(@JsonPropertyDescription("Generated if absent.") @Nullable String password) {}
+public record PasswordResetRequest(
+        @JsonPropertyDescription("Generated if absent.") @Nullable String password) {}

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RotationResponse(
         List<Entry> releases,
+
         @JsonPropertyDescription("The changes that wait for approval.") @Nullable List<String> changes) {
     /** A file and its new release. */
     public record Entry(String file, long release) {}

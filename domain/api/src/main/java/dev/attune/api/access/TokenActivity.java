@@ -8,5 +8,6 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TokenActivity(
         @JsonPropertyDescription("The day of the last recorded use, in UTC.") @Nullable String lastUsed,
+
         @JsonPropertyDescription("Without a recorded use: the day on which the token was created or recording began.")
-                @Nullable String unusedSince) {}
+        @Nullable String unusedSince) {}

@@ -16,7 +16,11 @@ public record TokenInfo(
         @Nullable List<KeyGrantInfo> keys,
         @Nullable List<GrantInfo> grants,
         @Nullable List<String> groups,
+
         @JsonPropertyDescription("For the token of a login: local, ldap or oidc.") @Nullable String login,
+
         @JsonPropertyDescription("For a delegated token: who created it.") @Nullable String issuer,
+
         @JsonPropertyDescription("Present in the list of tokens, except for logins.") @Nullable TokenActivity activity,
+
         @JsonPropertyDescription("For If-Match.") @Nullable String etag) {}

@@ -10,11 +10,17 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TrustRuleRequest(
         @JsonPropertyDescription("Required: the issuer's URL, or kubernetes.") @Nullable String issuer,
+
         @JsonPropertyDescription("The address of the issuer's keys; discovered if absent.") @Nullable String keysUrl,
+
         @JsonPropertyDescription("CA certificates in PEM for fetching the keys.") @Nullable String ca,
+
         @JsonPropertyDescription("attune if absent.") @Nullable String audience,
+
         @JsonPropertyDescription("Required: a pattern with * and placeholders such as {app}.") @Nullable String subject,
+
         @JsonPropertyDescription("Patterns for further claims.") @Nullable Map<String, String> claims,
+
         @Nullable List<GrantRequest> grants,
         @Nullable List<KeyGrantRequest> keys,
         @Nullable List<String> groups) {}

@@ -15,5 +15,7 @@ public record UserInfo(
         @Nullable List<KeyGrantInfo> keys,
         List<GrantInfo> grants,
         List<String> groups,
+
         @JsonPropertyDescription("local, ldap or oidc.") @Nullable String source,
+
         @JsonPropertyDescription("For If-Match.") @Nullable String etag) {}

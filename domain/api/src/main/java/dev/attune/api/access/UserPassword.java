@@ -7,4 +7,6 @@ import org.jspecify.annotations.Nullable;
 /** The result of creating a user or resetting a password. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record UserPassword(
-        String name, @JsonPropertyDescription("Present only if it was generated.") @Nullable String password) {}
+        String name,
+
+        @JsonPropertyDescription("Present only if it was generated.") @Nullable String password) {}

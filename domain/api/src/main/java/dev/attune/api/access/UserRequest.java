@@ -9,8 +9,11 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record UserRequest(
         @JsonPropertyDescription("Required.") @Nullable String name,
+
         @JsonPropertyDescription("Required: reader, publisher, admin or scoped.") @Nullable String role,
+
         @Nullable List<GrantRequest> grants,
         @Nullable List<KeyGrantRequest> keys,
         @Nullable List<String> groups,
+
         @JsonPropertyDescription("Generated if absent.") @Nullable String password) {}

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FileDrift(
         String path,
-        @JsonPropertyDescription("SAME, NEW, CHANGED, DELETED, RELEASING or REFUSED.") String state,
+
+        @JsonPropertyDescription("SAME, NEW, CHANGED, DELETED, RELEASING or REFUSED.")
+        String state,
+
         long base,
         boolean settingsChanged,
         String source,

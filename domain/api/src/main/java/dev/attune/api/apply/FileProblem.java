@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 public record FileProblem(
         String path,
         String problem,
+
         @JsonPropertyDescription("The error code with which the server refuses the file.") @Nullable String code) {
     public FileProblem(String path, String problem) {
         this(path, problem, null);

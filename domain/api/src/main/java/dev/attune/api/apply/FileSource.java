@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FileSource(
         @JsonPropertyDescription("The source that applies the file; absent for none.") @Nullable String source,
+
         @JsonPropertyDescription("The path of the file in that source.") @Nullable String origin,
+
         @JsonPropertyDescription("The keys with an emergency release that apply and promote do not undo.")
-                List<String> emergencyKeys,
+        List<String> emergencyKeys,
+
         @JsonPropertyDescription("The keys with a rollback that apply and promote do not undo.") @Nullable List<String> rollbackKeys) {}

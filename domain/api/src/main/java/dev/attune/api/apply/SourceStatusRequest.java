@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SourceStatusRequest(
         @JsonPropertyDescription("ok, unreadable, invalid or refused") @Nullable String result,
+
         @JsonPropertyDescription("The time until the next round.") @Nullable Long everySeconds,
+
         @JsonPropertyDescription("The path of the first invalid file.") @Nullable String file) {
     public static final String OK = "ok";
     public static final String UNREADABLE = "unreadable";

@@ -43,8 +43,10 @@ public record VoteResponse(
     public record Key(
             String application,
             String key,
+
             @JsonPropertyDescription("live, restart_required, overridden, not_read, unknown or unchecked")
-                    String effect,
+            String effect,
+
             String detail,
             boolean warning,
             int instances) {}

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** The audit settings. */
 public record AuditSettingsResponse(
-        @JsonPropertyDescription("Whether writes to raw keys and leases are recorded.") boolean keys,
+        @JsonPropertyDescription("Whether writes to raw keys and leases are recorded.")
+        boolean keys,
+
         long keepRecords,
         boolean secretReads) {}

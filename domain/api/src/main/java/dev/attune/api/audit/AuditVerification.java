@@ -6,5 +6,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 public record AuditVerification(
         boolean intact,
         long records,
-        @JsonPropertyDescription("The hash of the last record.") String head,
+
+        @JsonPropertyDescription("The hash of the last record.")
+        String head,
+
         String problem) {}

@@ -9,5 +9,8 @@ public record CatalogInfo(
         String description,
         String owner,
         boolean strict,
-        @JsonPropertyDescription("The number of current files that the caller may see.") int files,
+
+        @JsonPropertyDescription("The number of current files that the caller may see.")
+        int files,
+
         @JsonPropertyDescription("For If-Match.") @Nullable String etag) {}

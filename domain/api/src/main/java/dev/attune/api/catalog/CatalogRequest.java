@@ -9,5 +9,6 @@ import org.jspecify.annotations.Nullable;
 public record CatalogRequest(
         @Nullable String description,
         @Nullable String owner,
+
         @JsonPropertyDescription("Environments only: whether an application must be created before its first release.")
-                @Nullable Boolean strict) {}
+        @Nullable Boolean strict) {}

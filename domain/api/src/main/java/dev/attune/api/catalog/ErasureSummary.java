@@ -10,11 +10,16 @@ public record ErasureSummary(
         int releases,
         int changes,
         int rollouts,
-        @JsonPropertyDescription("The number of internal keys.") int keys,
+
+        @JsonPropertyDescription("The number of internal keys.")
+        int keys,
+
         @JsonPropertyDescription("The settings and channels of the environment that lose the application.")
-                List<String> rules,
+        List<String> rules,
+
         @JsonPropertyDescription(
-                        "The tokens, users, groups and trust rules with a grant that selects the name. They stay.")
-                List<String> grantHolders,
+                "The tokens, users, groups and trust rules with a grant that selects the name. They stay.")
+        List<String> grantHolders,
+
         @JsonPropertyDescription("The current files of other applications that keep a value through a reference.")
-                List<String> referrers) {}
+        List<String> referrers) {}

@@ -7,10 +7,20 @@ import java.util.List;
 public record RuleList(List<Entry> rules) {
     /** A rule, and what it covers at present. */
     public record Entry(
-            @JsonPropertyDescription("Such as schema, environment-key, rollout-policy, approvals or pin.") String kind,
-            @JsonPropertyDescription("Empty for a rule of the whole environment.") String application,
-            @JsonPropertyDescription("The file that has the rule as its content or setting; may be empty.") String file,
+            @JsonPropertyDescription("Such as schema, environment-key, rollout-policy, approvals or pin.")
+            String kind,
+
+            @JsonPropertyDescription("Empty for a rule of the whole environment.")
+            String application,
+
+            @JsonPropertyDescription("The file that has the rule as its content or setting; may be empty.")
+            String file,
+
             String name,
-            @JsonPropertyDescription("False if it covers nothing.") boolean matches,
-            @JsonPropertyDescription("What it covers, or why it covers nothing.") String coverage) {}
+
+            @JsonPropertyDescription("False if it covers nothing.")
+            boolean matches,
+
+            @JsonPropertyDescription("What it covers, or why it covers nothing.")
+            String coverage) {}
 }

@@ -17,12 +17,16 @@ public record ChangeInfo(
         @Nullable String due,
         @Nullable String note,
         List<Edit> edits,
+
         @JsonPropertyDescription("Present when one change is read.") @Nullable String digest,
+
         @JsonPropertyDescription("True if it conflicts with a newer release; otherwise absent.") @Nullable Boolean outdated,
+
         @JsonPropertyDescription("The author of the rollback that has undone it; otherwise absent.") @Nullable String undoneBy,
+
         @JsonPropertyDescription(
-                        "refused, rolled-back or not-released, if an approved change was not released. The note says why.")
-                @Nullable String failure) {
+                "refused, rolled-back or not-released, if an approved change was not released. The note says why.")
+        @Nullable String failure) {
     /** The edit of one file. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Edit(
@@ -32,9 +36,12 @@ public record ChangeInfo(
             boolean delete,
             long base,
             @Nullable Long release,
+
             @JsonPropertyDescription("Present when one change is read.") @Nullable String text,
+
             @JsonPropertyDescription(
-                            "The file settings or the canary rule that the release changes, one line for each.")
-                    @Nullable List<String> settings,
+                    "The file settings or the canary rule that the release changes, one line for each.")
+            @Nullable List<String> settings,
+
             @JsonPropertyDescription("The name of the canary rule that the edit is for.") @Nullable String canary) {}
 }

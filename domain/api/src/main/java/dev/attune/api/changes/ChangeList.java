@@ -7,4 +7,5 @@ import org.jspecify.annotations.Nullable;
 /** A page of changes, newest first. */
 public record ChangeList(
         List<ChangeInfo> changes,
+
         @JsonPropertyDescription("The start of the next page; null on the last page.") @Nullable String before) {}

@@ -12,15 +12,18 @@ import org.jspecify.annotations.Nullable;
 public record ChangeRequest(
         @Nullable String message,
         @Nullable List<Edit> edits,
+
         @Nullable @JsonPropertyDescription("The rollout that releases the change, without files. Approvals cover it.")
-                StartRolloutRequest rollout,
+        StartRolloutRequest rollout,
+
         @Nullable @JsonPropertyDescription("When to release the approved change, as in 2026-12-24T18:00:00Z.")
-                String releaseAt,
+        String releaseAt,
+
         @Nullable @JsonPropertyDescription("The users whose review is requested. Others may approve too.")
-                List<String> reviewers,
-        @Nullable @JsonPropertyDescription(
-                        "True if the effect is intended, as with a maintenance page. Approvals cover it.")
-                Boolean intended) {
+        List<String> reviewers,
+
+        @Nullable @JsonPropertyDescription("True if the effect is intended, as with a maintenance page. Approvals cover it.")
+        Boolean intended) {
     /** Creates a request that leaves the strategy and the time to whoever releases the change. */
     public ChangeRequest(@Nullable String message, @Nullable List<Edit> edits) {
         this(message, edits, null, null, null, null);
@@ -37,20 +40,28 @@ public record ChangeRequest(
             @Nullable String application,
             @Nullable String cluster,
             @Nullable String file,
+
             @JsonPropertyDescription("The release that was edited; 0 for a new file.") @Nullable Long base,
+
             @JsonPropertyDescription("Without text and base64, the file is deleted.") @Nullable String text,
+
             @Nullable String base64,
+
             @JsonPropertyDescription("True to store an unmarked value in plaintext although it replaces a secret.")
-                    @Nullable Boolean plaintext,
+            @Nullable Boolean plaintext,
+
             @JsonPropertyDescription("Makes the content that of a canary rule.") @Nullable Canary canary,
+
             @Nullable @JsonPropertyDescription("True if this is a rollback, which apply and promote must not undo.")
-                    Boolean rollback,
+            Boolean rollback,
+
             @JsonPropertyDescription(
-                            "The release that a rollback returns to. The history marks the later writes as undone.")
-                    @Nullable Long restores,
+                    "The release that a rollback returns to. The history marks the later writes as undone.")
+            @Nullable Long restores,
+
             @JsonPropertyDescription(
-                            "The keys whose values become the declared ones even if a tuning policy has set them already.")
-                    @Nullable List<String> declares) {
+                    "The keys whose values become the declared ones even if a tuning policy has set them already.")
+            @Nullable List<String> declares) {
         /** Creates an edit that declares only the values which it changes. */
         public Edit(
                 @Nullable String application,
@@ -91,7 +102,8 @@ public record ChangeRequest(
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Canary(
             @Nullable String name,
+
             @JsonPropertyDescription(
-                            "The audience, without a content. When absent, all instances get the content of the existing rule.")
-                    @Nullable GrayRuleRequest rule) {}
+                    "The audience, without a content. When absent, all instances get the content of the existing rule.")
+            @Nullable GrayRuleRequest rule) {}
 }

@@ -9,10 +9,14 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record UndoPlan(
         @JsonPropertyDescription("The revision of the write; absent if a change or a rollout was named.") @Nullable Long write,
+
         String author,
         String message,
         List<RollbackPlan.File> files,
+
         @JsonPropertyDescription("Present if the write is still rolling out, so that the undo aborts it.") @Nullable Long abortedRollout,
+
         @JsonPropertyDescription("Other rollouts of the same keys. The undo ends them, or is refused.")
-                List<Long> endedRollouts,
+        List<Long> endedRollouts,
+
         @JsonPropertyDescription("Why it takes an approval or an emergency; absent if it does not.") @Nullable String restriction) {}

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AddMemberRequest(
         @JsonPropertyDescription("Required.") @Nullable String id,
+
         @JsonPropertyDescription("Required: host:port.") @Nullable String peerAddress,
+
         @Nullable String apiAddress,
         @Nullable Boolean witness) {}

@@ -6,4 +6,5 @@ import org.jspecify.annotations.Nullable;
 
 /** Transfers the leadership. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record TransferRequest(@JsonPropertyDescription("Required: the id of a member.") @Nullable String to) {}
+public record TransferRequest(
+        @JsonPropertyDescription("Required: the id of a member.") @Nullable String to) {}

@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 public record DraftRequest(
         @Nullable String text,
         @Nullable String base64,
+
         @JsonPropertyDescription("Overrides the format of the file.") @Nullable String format,
+
         @Nullable List<Edit> edits) {
     /** Sets or removes one key. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -18,8 +20,10 @@ public record DraftRequest(
             @Nullable String key,
             @Nullable String value,
             @Nullable Boolean remove,
+
             @JsonPropertyDescription(
-                            "string, number, boolean, null, date or list. Defaults to the type of the old value.")
-                    @Nullable String type,
+                    "string, number, boolean, null, date or list. Defaults to the type of the old value.")
+            @Nullable String type,
+
             @Nullable String profile) {}
 }

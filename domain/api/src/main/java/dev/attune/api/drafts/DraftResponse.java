@@ -10,17 +10,24 @@ import org.jspecify.annotations.Nullable;
 public record DraftResponse(
         String format,
         @Nullable String text,
+
         @JsonPropertyDescription("Present if the content is not UTF-8.") @Nullable String base64,
+
         List<Key> keys) {
     /** One key with the position of its value. Lines and columns start at 1, and the end is exclusive. */
     public record Key(
             String key,
-            @JsonPropertyDescription("The mask for a secret.") String value,
+
+            @JsonPropertyDescription("The mask for a secret.")
+            String value,
+
             String type,
             boolean secret,
+
             @JsonInclude(JsonInclude.Include.NON_NULL)
-                    @JsonPropertyDescription("True for a secret without a value; otherwise absent.")
-                    @Nullable Boolean unset,
+            @JsonPropertyDescription("True for a secret without a value; otherwise absent.")
+            @Nullable Boolean unset,
+
             String comment,
             String profile,
             int line,

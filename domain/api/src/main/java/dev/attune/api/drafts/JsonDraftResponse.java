@@ -8,5 +8,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record JsonDraftResponse(
         String text,
+
         @JsonPropertyDescription("Present if the content is not UTF-8.") @Nullable String base64,
+
         @JsonPropertyDescription("The requested member as it is written, if it exists.") @Nullable String member) {}

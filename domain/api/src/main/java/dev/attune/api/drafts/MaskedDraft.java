@@ -8,5 +8,5 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MaskedDraft(
         @JsonPropertyDescription(
-                        "Only to be shown: each such value is replaced by an invalid ciphertext. Absent if the content has none.")
-                @Nullable String text) {}
+                "Only to be shown: each such value is replaced by an invalid ciphertext. Absent if the content has none.")
+        @Nullable String text) {}

@@ -5,4 +5,5 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@code cancelled} event, which ends a watch. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record CancelledEvent(String code, String detail, @Nullable Long compactedRevision) {}
+public record CancelledEvent(
+        String code, String detail, @Nullable Long compactedRevision) {}

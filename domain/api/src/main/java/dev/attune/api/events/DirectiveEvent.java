@@ -8,4 +8,5 @@ public record DirectiveEvent(
         String kind,
         long rollout,
         long step,
+
         @JsonPropertyDescription("With PREPARE, the change to check.") @Nullable ConfigEvent update) {}

@@ -6,4 +6,5 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@code config} event of a subscription with {@code merged=true}. Keys with a masked secret are listed apart. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record MergedConfigEvent(long revision, Map<String, String> keys, @Nullable Map<String, String> maskedKeys) {}
+public record MergedConfigEvent(
+        long revision, Map<String, String> keys, @Nullable Map<String, String> maskedKeys) {}

@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** The address of something that has changed. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Notice(
-        @JsonPropertyDescription("file, change, rollout, instances, settings or decision") String what,
+        @JsonPropertyDescription("file, change, rollout, instances, settings or decision")
+        String what,
+
         String environment,
         @Nullable String application,
         @Nullable String cluster,

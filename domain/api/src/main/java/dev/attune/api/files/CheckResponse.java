@@ -11,12 +11,16 @@ import org.jspecify.annotations.Nullable;
 public record CheckResponse(
         @JsonUnwrapped Summary summary,
         List<DiffResponse.Key> keys,
+
         @JsonPropertyDescription("The changed keys that somebody else changed since the base.")
-                List<DiffResponse.Key> overwrites,
+        List<DiffResponse.Key> overwrites,
+
         List<String> unresolved,
         @Nullable Freeze freeze,
         @Nullable Policy policy,
+
         @JsonPropertyDescription("The rollout that is changing the file.") @Nullable Long rollout,
+
         int instances,
         @Nullable List<Missed> missed) {
     /** An overlay or a canary rule that would keep other values of the changed keys. */
@@ -25,15 +29,21 @@ public record CheckResponse(
             String detail,
             String cluster,
             long release,
+
             @JsonPropertyDescription("The content of the overlay with the changed keys.") @Nullable String base64) {}
 
     /** Whether the content would be accepted, the release that it would follow, and the approvals that it needs. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Summary(boolean valid, long current, int approvals, @Nullable Violation problem) {}
+    public record Summary(
+            boolean valid,
+            long current,
+            int approvals,
+            @Nullable Violation problem) {}
 
     /** The reason for a refusal. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Violation(String detail, @Nullable Integer line, @Nullable Integer column) {}
+    public record Violation(
+            String detail, @Nullable Integer line, @Nullable Integer column) {}
 
     /** The active freeze window. */
     public record Freeze(String until, String reason) {}

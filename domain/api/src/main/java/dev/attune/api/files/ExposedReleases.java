@@ -9,20 +9,26 @@ import org.jspecify.annotations.Nullable;
 public record ExposedReleases(
         List<String> keys,
         @JsonPropertyDescription("Oldest first.") List<Long> releases,
+
         @JsonPropertyDescription("The open change requests that have one too. A purge leaves their contents.")
-                List<String> openChanges,
+        List<String> openChanges,
+
         @JsonInclude(JsonInclude.Include.NON_NULL)
-                @JsonPropertyDescription(
-                        "The other files that have one of the values. Only with copies=true, and absent if there are none.")
-                @Nullable List<Copy> copies,
+        @JsonPropertyDescription(
+                "The other files that have one of the values. Only with copies=true, and absent if there are none.")
+        @Nullable List<Copy> copies,
+
         @JsonInclude(JsonInclude.Include.NON_NULL)
-                @JsonPropertyDescription(
-                        "The rejected change requests that have one. Only with copies=true, and absent if there are none.")
-                @Nullable List<String> rejectedChanges) {
+        @JsonPropertyDescription(
+                "The rejected change requests that have one. Only with copies=true, and absent if there are none.")
+        @Nullable List<String> rejectedChanges) {
     /** The releases of another file that have a value in their content, or through a reference. */
     public record Copy(
             String file,
             List<Long> releases,
-            @JsonPropertyDescription("Whether instances get one of them.") boolean current,
+
+            @JsonPropertyDescription("Whether instances get one of them.")
+            boolean current,
+
             boolean reference) {}
 }

@@ -14,8 +14,13 @@ public record FileResponse(
         @JsonUnwrapped ReleaseInfo info,
         boolean current,
         String format,
+
         @JsonPropertyDescription("Absent with brief=true.") @Nullable String text,
+
         @JsonPropertyDescription("The content of a binary file, whose text is empty.") @Nullable String base64,
+
         @JsonPropertyDescription("Absent if the format has no keys.") @Nullable Map<String, String> keys,
+
         @JsonPropertyDescription("The keys whose secrets the caller may not read.") @Nullable Map<String, String> maskedKeys,
+
         @JsonPropertyDescription("With secrets=mask, the keys that contain a secret.") @Nullable List<String> secretKeys) {}

@@ -10,7 +10,11 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PublishResponse(
         @JsonUnwrapped ReleaseInfo info,
-        @JsonPropertyDescription("False if the content was already current.") boolean created,
+
+        @JsonPropertyDescription("False if the content was already current.")
+        boolean created,
+
         @Nullable List<TunedValue> tuned,
         @Nullable String warning,
+
         @JsonPropertyDescription("References that have no value.") @Nullable List<String> unresolved) {}

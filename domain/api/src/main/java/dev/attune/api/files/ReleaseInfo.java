@@ -11,7 +11,9 @@ public record ReleaseInfo(
         String message,
         String time,
         long revision,
+
         @JsonPropertyDescription("Null for the first release.") @Nullable Long parent,
+
         String sha256,
         String md5,
         int size) {}

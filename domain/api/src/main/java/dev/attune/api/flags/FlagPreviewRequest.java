@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FlagPreviewRequest(
         @JsonPropertyDescription("The content of flags.json.") @Nullable String text,
+
         @Nullable String flag,
+
         @JsonPropertyDescription("The user's attributes, as the text of a JSON object.") @Nullable String context,
+
         @JsonPropertyDescription("current (default) or legacy") @Nullable String bucketing) {}

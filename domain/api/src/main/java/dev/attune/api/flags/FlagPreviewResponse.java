@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** The result of evaluating a flag. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record FlagPreviewResponse(
-        @JsonPropertyDescription("An OpenFeature resolution reason.") String reason,
+        @JsonPropertyDescription("An OpenFeature resolution reason.")
+        String reason,
+
         @JsonPropertyDescription("Absent if the application's own default applies.") @Nullable String variant,
+
         @JsonPropertyDescription("The variant's value, as JSON text.") @Nullable String value) {}

@@ -9,12 +9,18 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record CanaryPreview(
         @JsonPropertyDescription("How many instances get the file, in applications that the caller may read.")
-                int count,
+        int count,
+
         int selected,
-        @JsonPropertyDescription("The first 100, starting with the selected ones.") List<Entry> instances,
+
+        @JsonPropertyDescription("The first 100, starting with the selected ones.")
+        List<Entry> instances,
+
         @JsonPropertyDescription("The nodes whose instances are missing; absent if all nodes responded.") @Nullable List<UnreachableNode> unreachable) {
     /** An instance, and whether it would get the content of the rule. */
     public record Entry(
             InstanceInfo instance,
-            @JsonPropertyDescription("selected, earlier_rule, outside_percentage or no_match") String match) {}
+
+            @JsonPropertyDescription("selected, earlier_rule, outside_percentage or no_match")
+            String match) {}
 }

@@ -16,13 +16,17 @@ public record CrashInfo(
         @JsonPropertyDescription("The time of the release.") String time,
         int died,
         int instances,
+
         @JsonPropertyDescription("The command that undoes the release. With a new version, it only lists the writes.")
-                String undo,
+        String undo,
+
         @Nullable SinceStart sinceStart) {
     /** The comparison with the last good start, if new processes have died. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record SinceStart(
-            @JsonPropertyDescription("Whether the version that died has never run well.") boolean newVersion,
+            @JsonPropertyDescription("Whether the version that died has never run well.")
+            boolean newVersion,
+
             @Nullable @JsonPropertyDescription("Absent unless the caller may read all files of the application.")
-                    String changes) {}
+            String changes) {}
 }

@@ -10,10 +10,12 @@ import org.jspecify.annotations.Nullable;
 public record EffectiveResponse(
         long revision,
         List<Entry> files,
+
         @JsonPropertyDescription("Only with render=true.") @Nullable List<Template> templates) {
     /** A template, with either its result or the reason why it cannot be rendered. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Template(String file, @Nullable String text, @Nullable String error) {}
+    public record Template(
+            String file, @Nullable String text, @Nullable String error) {}
 
     /** A file and its merged keys. */
     public record Entry(String file, String cluster, long release, boolean gray, String sha256, List<Key> keys) {}

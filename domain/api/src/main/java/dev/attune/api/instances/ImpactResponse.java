@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 public record ImpactResponse(
         List<InstanceInfo> instances,
         int count,
+
         @JsonInclude(JsonInclude.Include.NON_NULL)
-                @JsonPropertyDescription("The nodes whose instances are missing; absent if all nodes responded.")
-                @Nullable List<UnreachableNode> unreachable) {}
+        @JsonPropertyDescription("The nodes whose instances are missing; absent if all nodes responded.")
+        @Nullable List<UnreachableNode> unreachable) {}

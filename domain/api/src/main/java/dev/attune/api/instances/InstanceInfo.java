@@ -11,6 +11,9 @@ public record InstanceInfo(
         String dataCentre,
         String ip,
         String node,
-        @JsonPropertyDescription("Whether it only listens and reports nothing.") boolean follower,
+
+        @JsonPropertyDescription("Whether it only listens and reports nothing.")
+        boolean follower,
+
         String connected,
         Map<String, String> labels) {}

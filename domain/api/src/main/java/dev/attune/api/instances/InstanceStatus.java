@@ -14,15 +14,24 @@ public record InstanceStatus(@JsonUnwrapped InstanceInfo info, List<FileState> f
             String file,
             @Nullable Long offered,
             long release,
-            @JsonPropertyDescription("offered, applied or rejected") String state,
+
+            @JsonPropertyDescription("offered, applied or rejected")
+            String state,
+
             @Nullable String reason,
+
             @JsonPropertyDescription("The release in use instead of a rejected one.") @Nullable Long running,
+
             @JsonPropertyDescription("Absent if the instance reports no key statuses.") @Nullable List<Key> keys,
+
             @Nullable Integer keysOmitted) {}
 
     /** The effect of a changed key. */
     public record Key(
             String key,
-            @JsonPropertyDescription("live, restart_required, overridden, not_read, failed or unknown") String effect,
+
+            @JsonPropertyDescription("live, restart_required, overridden, not_read, failed or unknown")
+            String effect,
+
             String detail) {}
 }

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The report of an instance that takes part in rollouts over HTTP. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record ParticipantReport(@Nullable List<@Nullable FileState> files, @Nullable Vote answer) {
+public record ParticipantReport(
+        @Nullable List<@Nullable FileState> files, @Nullable Vote answer) {
     /** The outcome of one release. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record FileState(
@@ -18,9 +19,16 @@ public record ParticipantReport(@Nullable List<@Nullable FileState> files, @Null
 
     /** The effect of a changed key. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Key(@Nullable String key, @Nullable String effect, @Nullable String detail) {}
+    public record Key(
+            @Nullable String key,
+            @Nullable String effect,
+            @Nullable String detail) {}
 
     /** The response to a directive, with the rollout and the step of that directive. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Vote(@Nullable String kind, long rollout, long step, @Nullable String reason) {}
+    public record Vote(
+            @Nullable String kind,
+            long rollout,
+            long step,
+            @Nullable String reason) {}
 }

@@ -8,5 +8,8 @@ public record StartFailureInfo(
         String application,
         String instance,
         String time,
-        @JsonPropertyDescription("The release of each file that the instance started with.") Map<String, Long> releases,
+
+        @JsonPropertyDescription("The release of each file that the instance started with.")
+        Map<String, Long> releases,
+
         String cause) {}

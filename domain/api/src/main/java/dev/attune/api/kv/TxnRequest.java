@@ -17,14 +17,22 @@ public record TxnRequest(
     public record Condition(
             @Nullable String key,
             @Nullable String keyBase64,
+
             @JsonPropertyDescription("modRevision (default), createRevision, version, value or leaseId") @Nullable String target,
+
             @JsonPropertyDescription("= (default), !=, > or <") @Nullable String relation,
+
             @JsonPropertyDescription("A string, or a whole number unless the target is value.") @Nullable Object expected,
+
             @Nullable String expectedBase64) {}
 
     /** An operation. Exactly one field is present. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Step(@Nullable Put put, @Nullable Delete delete, @Nullable Get get, @Nullable TxnRequest txn) {}
+    public record Step(
+            @Nullable Put put,
+            @Nullable Delete delete,
+            @Nullable Get get,
+            @Nullable TxnRequest txn) {}
 
     /** Sets a key. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -8,7 +8,11 @@ import org.jspecify.annotations.Nullable;
 public record TxnResponse(boolean succeeded, List<Result> results, long revision) {
     /** The result of an operation. Exactly one field is present. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Result(@Nullable KvRange get, @Nullable Put put, @Nullable Delete delete, @Nullable Nested txn) {}
+    public record Result(
+            @Nullable KvRange get,
+            @Nullable Put put,
+            @Nullable Delete delete,
+            @Nullable Nested txn) {}
 
     /** The result of a put. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

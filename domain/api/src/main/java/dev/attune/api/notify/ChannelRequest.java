@@ -13,9 +13,10 @@ public record ChannelRequest(
         @Nullable String signingKey,
         @Nullable List<String> events,
         @Nullable List<String> applications,
+
         @JsonPropertyDescription(
-                        "The address of the console for links, or empty for no links. The default is the address of this request.")
-                @Nullable String consoleUrl) {
+                "The address of the console for links, or empty for no links. The default is the address of this request.")
+        @Nullable String consoleUrl) {
     /** Creates a request that keeps the address of the console. */
     public ChannelRequest(
             @Nullable String type,

@@ -8,8 +8,13 @@ import org.jspecify.annotations.Nullable;
 public record ChannelResponse(
         String name,
         String type,
-        @JsonPropertyDescription("The origin of the channel's URL.") String destination,
-        @JsonPropertyDescription("Whether an administrator has listed the destination.") boolean permitted,
+
+        @JsonPropertyDescription("The origin of the channel's URL.")
+        String destination,
+
+        @JsonPropertyDescription("Whether an administrator has listed the destination.")
+        boolean permitted,
+
         boolean signed,
         List<String> events,
         @JsonPropertyDescription("Empty for all.") List<String> applications,

@@ -8,6 +8,10 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record BakeInfo(
         String application,
-        @JsonPropertyDescription("baking, no-harm-seen, worse or not-judged") String result,
+
+        @JsonPropertyDescription("baking, no-harm-seen, worse or not-judged")
+        String result,
+
         @JsonPropertyDescription("The figures, or why the write was not judged. Absent while it is baking.") @Nullable String detail,
+
         @JsonPropertyDescription("When the bake time ends. Present only while it is baking.") @Nullable String until) {}

@@ -11,45 +11,69 @@ public record HarmList(List<Entry> findings) {
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Entry(
             String application,
+
             @JsonPropertyDescription("worse; undone, until it recovers; or not-recovered, two minutes after an undo")
-                    String state,
-            @JsonPropertyDescription("When the harm was found.") String since,
-            @JsonPropertyDescription("The figures before and after.") String figures,
+            String state,
+
+            @JsonPropertyDescription("When the harm was found.")
+            String since,
+
+            @JsonPropertyDescription("The figures before and after.")
+            String figures,
+
             @JsonPropertyDescription("dies, unready, fails, rejects, abandoned, redirects, silent, slows or new-error")
-                    String kind,
+            String kind,
+
             @JsonPropertyDescription(
-                            "The work that is harmed, and that the chart counts: messages, calls, queries, runs or operations; absent for HTTP requests.")
-                    @Nullable String work,
+                    "The work that is harmed, and that the chart counts: messages, calls, queries, runs or operations; absent for HTTP requests.")
+            @Nullable String work,
+
             @JsonPropertyDescription("Such as why the write was not undone automatically.") @Nullable String remark,
+
             @JsonPropertyDescription("The writes that took effect before the harm began, oldest first.")
-                    List<Suspect> writes,
+            List<Suspect> writes,
+
             @JsonPropertyDescription("The application's totals in each metric step, until the state last changed.")
-                    List<Point> chart) {}
+            List<Point> chart) {}
 
     /** A write that may be the cause. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Suspect(
-            @JsonPropertyDescription("Identifies the write, as for an undo.") long revision,
+            @JsonPropertyDescription("Identifies the write, as for an undo.")
+            long revision,
+
             String time,
             String author,
+
             @JsonPropertyDescription("The first of the changed keys, or the names of files without keys.")
-                    List<String> keys,
+            List<String> keys,
+
             @Nullable Integer moreKeys,
+
             @JsonPropertyDescription("The command that undoes it; absent for a restart.") @Nullable String undo,
+
             @JsonPropertyDescription(
-                            "Whether the undo route accepts it, which it does not for a canary rule or a restart.")
-                    boolean undoable,
+                    "Whether the undo route accepts it, which it does not for a canary rule or a restart.")
+            boolean undoable,
+
             @Nullable String undoneBy,
+
             @JsonPropertyDescription("The command that confirms it, if it was undone for harm that may be intended.")
-                    @Nullable String repeat) {}
+            @Nullable String repeat) {}
 
     /** The requests and error lines of one step. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Point(
             @JsonPropertyDescription("The end of the step.") String time,
             long succeeded,
-            @JsonPropertyDescription("5xx responses, or other work that failed.") long failed,
-            @JsonPropertyDescription("Redirects, 4xx responses and abandoned requests.") long other,
+
+            @JsonPropertyDescription("5xx responses, or other work that failed.")
+            long failed,
+
+            @JsonPropertyDescription("Redirects, 4xx responses and abandoned requests.")
+            long other,
+
             @JsonPropertyDescription("Absent without a successful request.") @Nullable Double meanMillis,
+
             long errorLines) {}
 }

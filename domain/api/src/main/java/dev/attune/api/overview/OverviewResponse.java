@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Everything that is in progress or waits for a person. */
 public record OverviewResponse(
-        @JsonPropertyDescription("healthy, alarms or no-leader") String cluster,
+        @JsonPropertyDescription("healthy, alarms or no-leader")
+        String cluster,
+
         List<Environment> environments,
         List<RolloutInfo> rollouts,
         List<OpenChange> changes,
@@ -23,7 +25,9 @@ public record OverviewResponse(
         List<RolloutInfo> latest,
         List<CrashInfo> crashes,
         List<UnsetSecret> unsetSecrets,
-        @JsonPropertyDescription("What these lists lack, in sentences.") List<String> gaps) {
+
+        @JsonPropertyDescription("What these lists lack, in sentences.")
+        List<String> gaps) {
     /** The secrets of a file that have no value. */
     public record UnsetSecret(FileLocation location, List<String> keys) {}
 
@@ -32,6 +36,7 @@ public record OverviewResponse(
             String name,
             int approvals,
             List<String> applications,
+
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, Integer> applicationApprovals) {}
 
     /** A change that waits for approval or release. */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** A page of an application's events, newest first. */
 public record TimelinePage(
         List<Entry> entries,
+
         @JsonPropertyDescription("The start of the next page; null on the last page.") @Nullable String before) {
     /** A release, a deletion, a decision or a rollout. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -32,8 +33,10 @@ public record TimelinePage(
             @Nullable String change,
             @Nullable String policy,
             @Nullable Long decision,
+
             @JsonPropertyDescription(
-                            "When a promoted canary release was written. The entry has the time of the promotion.")
-                    @Nullable String canarySince,
+                    "When a promoted canary release was written. The entry has the time of the promotion.")
+            @Nullable String canarySince,
+
             @JsonPropertyDescription("True for an emergency release; otherwise absent.") @Nullable Boolean emergency) {}
 }

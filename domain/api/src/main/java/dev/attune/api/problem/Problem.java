@@ -8,6 +8,12 @@ public record Problem(
         String title,
         int status,
         String detail,
-        @JsonPropertyDescription("The stable error code, such as NOT_FOUND.") String code,
-        @JsonPropertyDescription("What the caller should do next.") String next,
-        @JsonPropertyDescription("Whether the request may be retried.") String retry) {}
+
+        @JsonPropertyDescription("The stable error code, such as NOT_FOUND.")
+        String code,
+
+        @JsonPropertyDescription("What the caller should do next.")
+        String next,
+
+        @JsonPropertyDescription("Whether the request may be retried.")
+        String retry) {}

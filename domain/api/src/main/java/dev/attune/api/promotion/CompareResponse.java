@@ -14,15 +14,20 @@ public record CompareResponse(String from, String to, int equalFiles, List<File>
             String cluster,
             String file,
             String format,
+
             @JsonPropertyDescription(
-                            "different, source-only, target-only, or not-compared for secrets that the caller may not read.")
-                    String status,
+                    "different, source-only, target-only, or not-compared for secrets that the caller may not read.")
+            String status,
+
             long sourceRelease,
             long targetRelease,
             boolean environmentSpecific,
             List<ComparedKey> keys,
+
             @JsonPropertyDescription("For a text file, the lines that only the target (-) or the source (+) has.")
-                    List<String> lines,
+            List<String> lines,
+
             @JsonPropertyDescription("The name in the source, if it is another one.") @Nullable String sourceFile,
+
             @JsonPropertyDescription("For a file without keys, the same as kept of a key.") @Nullable String kept) {}
 }

@@ -9,13 +9,16 @@ import org.jspecify.annotations.Nullable;
 public record ComparedKey(
         String key,
         String profile,
+
         @JsonPropertyDescription(
-                        "different, source-only, target-only, or not-compared for secrets that the caller may not read.")
-                String status,
+                "different, source-only, target-only, or not-compared for secrets that the caller may not read.")
+        String status,
+
         @Nullable String source,
         @Nullable String target,
         boolean secret,
         boolean environmentSpecific,
+
         @JsonPropertyDescription(
-                        "Why a promotion copies it only if its keys select it: always-differed, changed-in-target, changed-in-both, names-source, history-incomplete or own-profile.")
-                @Nullable String kept) {}
+                "Why a promotion copies it only if its keys select it: always-differed, changed-in-target, changed-in-both, names-source, history-incomplete or own-profile.")
+        @Nullable String kept) {}

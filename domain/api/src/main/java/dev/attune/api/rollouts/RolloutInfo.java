@@ -16,7 +16,10 @@ public record RolloutInfo(
         String message,
         int targets,
         String created,
-        @JsonPropertyDescription("The start of the current phase.") String moved,
+
+        @JsonPropertyDescription("The start of the current phase.")
+        String moved,
+
         @Nullable String change,
         @JsonUnwrapped Plan plan) {
     /** The position of a rollout. */
@@ -27,12 +30,16 @@ public record RolloutInfo(
             int stage,
             boolean paused,
             boolean ended,
-            @JsonPropertyDescription("For people. Its wording can change.") String reason,
+
+            @JsonPropertyDescription("For people. Its wording can change.")
+            String reason,
+
             @JsonPropertyDescription(
-                            "Why it is at this step: test-failed, canary-idle, untested, not-judged, paused-by-command, crash-loop or gave-way. Absent for any other reason.")
-                    @Nullable String cause,
+                    "Why it is at this step: test-failed, canary-idle, untested, not-judged, paused-by-command, crash-loop or gave-way. Absent for any other reason.")
+            @Nullable String cause,
+
             @JsonPropertyDescription("True while no instance has the value, between two tests; otherwise absent.")
-                    @Nullable Boolean withdrawn) {}
+            @Nullable Boolean withdrawn) {}
 
     /** The strategy and the files. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -42,14 +49,16 @@ public record RolloutInfo(
             @Nullable String onInconclusive,
             @Nullable List<Stage> stages,
             List<Move> files,
+
             @JsonPropertyDescription("Present if the rollout restarts instances on which a key is not live.") @Nullable Restart restart) {}
 
     /** The restarts of a rollout. */
     public record Restart(
             int batch,
             double timeoutSeconds,
+
             @JsonPropertyDescription("Whether the rollout only works through pending restarts, and changes no file.")
-                    boolean pendingOnly) {}
+            boolean pendingOnly) {}
 
     /** A stage of a progressive rollout. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -13,8 +13,10 @@ public record RolloutInstanceList(
         List<Target> instances,
         long revision,
         @Nullable List<Bystander> notAsked,
+
         @Nullable @JsonPropertyDescription("The nodes that do not respond. Their instances may lack the release.")
-                List<UnreachableNode> unreachable,
+        List<UnreachableNode> unreachable,
+
         @JsonPropertyDescription("True if the limit has left out instances.") @Nullable Boolean truncated) {
     /** A targeted instance. */
     public record Target(
@@ -25,13 +27,16 @@ public record RolloutInstanceList(
             String notInEffect,
             long step,
             String time,
+
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean restarted,
+
             @JsonPropertyDescription("True if a LOST instance has shut down gracefully.")
-                    @JsonInclude(JsonInclude.Include.NON_NULL)
-                    @Nullable Boolean left,
+            @JsonInclude(JsonInclude.Include.NON_NULL)
+            @Nullable Boolean left,
+
             @JsonPropertyDescription("Why it is in its state, such as stalled or stuck, if a decision depends on that.")
-                    @JsonInclude(JsonInclude.Include.NON_NULL)
-                    @Nullable String cause) {}
+            @JsonInclude(JsonInclude.Include.NON_NULL)
+            @Nullable String cause) {}
 
     /** A connected instance that does not take part in rollouts. */
     public record Bystander(String application, String id) {}

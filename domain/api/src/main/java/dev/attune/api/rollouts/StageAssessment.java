@@ -15,16 +15,20 @@ public record StageAssessment(
         String at,
         String changed,
         List<Application> applications,
+
         @JsonInclude(JsonInclude.Include.NON_NULL)
-                @JsonPropertyDescription("What a stage that passed has not checked.")
-                @Nullable List<CodedWarning> codedWarnings,
+        @JsonPropertyDescription("What a stage that passed has not checked.")
+        @Nullable List<CodedWarning> codedWarnings,
+
         @JsonInclude(JsonInclude.Include.NON_NULL)
-                @JsonPropertyDescription("Present if the default guards stop the stage.")
-                @Nullable Blame blame) {
+        @JsonPropertyDescription("Present if the default guards stop the stage.")
+        @Nullable Blame blame) {
     /** The application whose canary has stopped a stage. */
     public record Blame(
             String application,
-            @JsonPropertyDescription("Whether the harm may be what the writer wants.") boolean mayBeIntended) {}
+
+            @JsonPropertyDescription("Whether the harm may be what the writer wants.")
+            boolean mayBeIntended) {}
 
     /** The result for one application. */
     public record Application(
@@ -53,18 +57,27 @@ public record StageAssessment(
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Metric(
             String expression,
+
             @JsonPropertyDescription("ratio, or plain if the change and the margin are in the metric's unit")
-                    String scale,
+            String scale,
+
             @Nullable Double limit,
+
             @Nullable @JsonPropertyDescription("The signed change from the baseline at which the margin ends.")
-                    Double tolerated,
+            Double tolerated,
+
             @JsonPropertyDescription("seconds, share or per-second, if it is known") @Nullable String unit,
+
             @Nullable List<Point> points,
+
             @JsonPropertyDescription(
-                            "Set if the comparison of routes decided. The points and the limit are then those of its successful requests.")
-                    @Nullable String route) {}
+                    "Set if the comparison of routes decided. The points and the limit are then those of its successful requests.")
+            @Nullable String route) {}
 
     /** The values of the canaries and the baseline at one time. An unknown value is absent. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Point(long atMillis, @Nullable Double canary, @Nullable Double baseline) {}
+    public record Point(
+            long atMillis,
+            @Nullable Double canary,
+            @Nullable Double baseline) {}
 }

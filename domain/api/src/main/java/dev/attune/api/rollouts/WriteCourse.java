@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record WriteCourse(
         @JsonPropertyDescription("Its tests on canaries, oldest first. Absent for none.") @Nullable List<WriteTest> tests,
+
         @JsonPropertyDescription("Present if it was stopped after it was stored.") @Nullable WriteStop stop) {
     public static final WriteCourse NONE = new WriteCourse(null, null);
 }

@@ -15,26 +15,37 @@ public record EnvironmentSettingsRequest(
         @Nullable Integer keepDays,
         @Nullable Tuning tuning,
         @Nullable Boolean restart,
+
         @JsonPropertyDescription("checked or immediate; absent for the default, checked.") @Nullable String strategy,
+
         @Nullable Integer voteSeconds,
+
         @JsonPropertyDescription(
-                        "The tuning policies, as application/name, that may turn their flag off past approvals and freezes.")
-                @Nullable List<String> emergencyPolicies,
+                "The tuning policies, as application/name, that may turn their flag off past approvals and freezes.")
+        @Nullable List<String> emergencyPolicies,
+
         @JsonPropertyDescription("The approvals of the applications that need another number. Absent to keep them.")
-                @Nullable Map<String, Integer> applicationApprovals,
+        @Nullable Map<String, Integer> applicationApprovals,
+
         @JsonPropertyDescription("The bake time, 180 to 3600, or 0 for none. Absent to keep it.") @Nullable Integer bakeSeconds,
+
         @JsonPropertyDescription(
-                        "Whether Attune undoes a write after which an application is clearly worse. Absent to keep it.")
-                @Nullable Boolean bakeUndo,
+                "Whether Attune undoes a write after which an application is clearly worse. Absent to keep it.")
+        @Nullable Boolean bakeUndo,
+
         @JsonPropertyDescription(
-                        "Whether writes go through a canary, and their bake time undoes harm. Absent to keep it.")
-                @Nullable Boolean protect,
+                "Whether writes go through a canary, and their bake time undoes harm. Absent to keep it.")
+        @Nullable Boolean protect,
+
         @JsonPropertyDescription(
-                        "The patterns of the keys that need no test in a protected environment, by application, or * for all applications. Absent to keep them.")
-                @Nullable Map<String, List<String>> untestedKeys) {
+                "The patterns of the keys that need no test in a protected environment, by application, or * for all applications. Absent to keep them.")
+        @Nullable Map<String, List<String>> untestedKeys) {
     /** A freeze window. Both times are required. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Freeze(@Nullable String from, @Nullable String to, @Nullable String reason) {}
+    public record Freeze(
+            @Nullable String from,
+            @Nullable String to,
+            @Nullable String reason) {}
 
     /** The tuning budgets. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -13,5 +13,7 @@ public record FileSettingsResponse(
         String owner,
         List<String> tags,
         String schema,
+
         @JsonPropertyDescription("Absent if the suffix selects the format.") @Nullable String format,
+
         @JsonPropertyDescription("Patterns of the keys that a promotion leaves alone.") @Nullable List<String> environmentKeys) {}

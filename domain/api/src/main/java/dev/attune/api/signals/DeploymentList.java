@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The deployments that the leader knows. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record DeploymentList(List<Entry> deployments, @Nullable String since) {
+public record DeploymentList(
+        List<Entry> deployments, @Nullable String since) {
     /** A deployment. */
     public record Entry(String time, String text) {}
 }

@@ -5,4 +5,5 @@ import org.jspecify.annotations.Nullable;
 
 /** A recorded deployment. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record DeploymentResponse(String version, String at, @Nullable String since) {}
+public record DeploymentResponse(
+        String version, String at, @Nullable String since) {}

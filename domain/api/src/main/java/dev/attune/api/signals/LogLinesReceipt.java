@@ -5,4 +5,5 @@ import org.jspecify.annotations.Nullable;
 
 /** The response to log lines. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record LogLinesReceipt(long accepted, long refused, @Nullable String why) {}
+public record LogLinesReceipt(
+        long accepted, long refused, @Nullable String why) {}

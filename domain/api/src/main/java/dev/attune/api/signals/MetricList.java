@@ -10,9 +10,15 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MetricList(
         List<Entry> kept,
-        @JsonPropertyDescription("The metrics without a history.") List<Entry> discovered,
+
+        @JsonPropertyDescription("The metrics without a history.")
+        List<Entry> discovered,
+
         int series,
-        @JsonPropertyDescription("The number of samples by outcome.") Map<String, Long> taken,
+
+        @JsonPropertyDescription("The number of samples by outcome.")
+        Map<String, Long> taken,
+
         long linesNotMined,
         int instances,
         @Nullable String since) {

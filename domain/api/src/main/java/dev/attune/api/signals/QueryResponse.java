@@ -9,11 +9,15 @@ import org.jspecify.annotations.Nullable;
 /** An evaluated expression. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record QueryResponse(
-        String expression, @JsonUnwrapped Result result, @Nullable List<Instance> byInstance, @Nullable String since) {
+        String expression,
+        @JsonUnwrapped Result result,
+        @Nullable List<Instance> byInstance,
+        @Nullable String since) {
     /** The current value and the chart. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Result(
             @JsonPropertyDescription("Why there is no value.") @Nullable String missing,
+
             @Nullable Double value,
             List<Reading> inputs,
             @Nullable List<Point> points) {}
@@ -21,7 +25,11 @@ public record QueryResponse(
     /** A metric query of the expression. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Reading(
-            String question, @Nullable String missing, @Nullable Double value, double coverage, int instances) {}
+            String question,
+            @Nullable String missing,
+            @Nullable Double value,
+            double coverage,
+            int instances) {}
 
     /** A point of the chart. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -16,7 +16,8 @@ public record ExportManifest(
         List<Entry> files,
         List<OmittedRule> grayRules) {
     /** A file whose settings differ from the defaults. */
-    public record Entry(String application, String file, @JsonUnwrapped FileSettingsResponse settings) {}
+    public record Entry(
+            String application, String file, @JsonUnwrapped FileSettingsResponse settings) {}
 
     /** A canary rule, whose content is not exported. */
     public record OmittedRule(String application, String cluster, String file, String rule) {}

@@ -9,10 +9,12 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ImportCheckRequest(
         @JsonPropertyDescription("The environment that the files were exported from; this one if absent.") @Nullable String from,
+
         @Nullable List<Entry> files,
+
         @JsonPropertyDescription(
-                        "Leaves out the values of another environment's secrets. They keep the values of this one, or are empty.")
-                @Nullable Boolean omitSecrets) {
+                "Leaves out the values of another environment's secrets. They keep the values of this one, or are empty.")
+        @Nullable Boolean omitSecrets) {
     public ImportCheckRequest(@Nullable String from, @Nullable List<Entry> files) {
         this(from, files, null);
     }
@@ -24,6 +26,8 @@ public record ImportCheckRequest(
             @Nullable String cluster,
             @Nullable String file,
             @Nullable String base64,
+
             @JsonPropertyDescription("Patterns of the keys that are not taken from another environment.") @Nullable List<String> environmentKeys,
+
             @JsonPropertyDescription("The format that the import declares; the stored one if absent.") @Nullable String format) {}
 }

@@ -15,12 +15,19 @@ public record ImportCheckResponse(List<Entry> files) {
             String application,
             String cluster,
             String file,
-            @JsonPropertyDescription("The current release; 0 for a new file.") long base,
+
+            @JsonPropertyDescription("The current release; 0 for a new file.")
+            long base,
+
             @JsonPropertyDescription("The content, if its secrets were encrypted again or tuned values were kept.")
-                    @Nullable String base64,
-            @JsonPropertyDescription("new, changed, same or refused") String state,
+            @Nullable String base64,
+
+            @JsonPropertyDescription("new, changed, same or refused")
+            String state,
+
             @Nullable String problem,
             @Nullable List<TunedValue> tuned,
             FileSettingsResponse settings,
+
             @JsonPropertyDescription("The secrets that are left empty.") @Nullable List<String> unsetSecrets) {}
 }

@@ -11,10 +11,11 @@ import org.jspecify.annotations.Nullable;
 public record SearchResponse(
         List<Hit> hits,
         boolean truncated,
+
         @JsonPropertyDescription(
-                        "The start of the next page; absent on the last page. Other pages can be short or empty too.")
-                @JsonInclude(JsonInclude.Include.NON_NULL)
-                @Nullable String after) {
+                "The start of the next page; absent on the last page. Other pages can be short or empty too.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable String after) {
     /** A matching key, a matching line with its text as the value, or else a matching file name. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Hit(

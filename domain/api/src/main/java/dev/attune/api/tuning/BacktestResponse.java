@@ -15,8 +15,10 @@ public record BacktestResponse(List<Report> policies) {
             List<String> warnings,
             @Nullable Double low,
             @Nullable Double high,
+
             @JsonPropertyDescription("The number of ticks without a change, by reason.")
-                    Map<String, Integer> refusedOrNothing,
+            Map<String, Integer> refusedOrNothing,
+
             List<Step> first) {}
 
     /** A change. */

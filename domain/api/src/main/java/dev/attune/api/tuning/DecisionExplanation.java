@@ -11,13 +11,18 @@ import org.jspecify.annotations.Nullable;
 public record DecisionExplanation(
         @JsonUnwrapped DecisionInfo info,
         long term,
+
         @JsonPropertyDescription("Whether a replay gives the same decision; null if none is possible.") @Nullable Boolean replays,
-        @JsonPropertyDescription("The canonical record in Base64.") String record,
+
+        @JsonPropertyDescription("The canonical record in Base64.")
+        String record,
+
         @JsonUnwrapped Reasoning reasoning,
         @JsonUnwrapped Inputs inputs,
+
         @JsonPropertyDescription("What a goal policy had learned; absent for other decisions.")
-                @JsonInclude(JsonInclude.Include.NON_NULL)
-                @Nullable Model model) {
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable Model model) {
     /**
      * The response of a goal's metric to its key.
      *
@@ -29,7 +34,8 @@ public record DecisionExplanation(
 
     /** The metric at a value of the key, and the completed work per second and instance if that is known. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Point(double value, double metric, @Nullable Double throughput) {}
+    public record Point(
+            double value, double metric, @Nullable Double throughput) {}
 
     /** The proposal and the safety checks. */
     public record Reasoning(
@@ -52,5 +58,9 @@ public record DecisionExplanation(
 
     /** A metric query of an expression. */
     public record Reading(
-            String question, @Nullable Double value, @Nullable Double coverage, int instances, String missing) {}
+            String question,
+            @Nullable Double value,
+            @Nullable Double coverage,
+            int instances,
+            String missing) {}
 }

@@ -17,5 +17,10 @@ public record DecisionInfo(
         List<FollowUp> then) {
     /** A later event, such as an approval or a rollback. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record FollowUp(String what, String time, String by, String sentence, @Nullable Long release) {}
+    public record FollowUp(
+            String what,
+            String time,
+            String by,
+            String sentence,
+            @Nullable Long release) {}
 }

@@ -9,5 +9,8 @@ import org.jspecify.annotations.Nullable;
 public record DecisionList(List<Entry> decisions) {
     /** A decision. With fold=true, it stands for its repetitions too. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Entry(@JsonUnwrapped DecisionInfo info, @Nullable Integer repeats, @Nullable String since) {}
+    public record Entry(
+            @JsonUnwrapped DecisionInfo info,
+            @Nullable Integer repeats,
+            @Nullable String since) {}
 }

@@ -5,7 +5,10 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 /** The result of a decision. */
 public record DecisionResult(
         String outcome,
-        @JsonPropertyDescription("The safety check that refused; empty for none.") String code,
+
+        @JsonPropertyDescription("The safety check that refused; empty for none.")
+        String code,
+
         String key,
         String from,
         String to,

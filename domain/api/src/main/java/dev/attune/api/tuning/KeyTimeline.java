@@ -15,6 +15,8 @@ public record KeyTimeline(List<Entry> entries) {
             String by,
             String text,
             long number,
+
             @JsonPropertyDescription("Absent if the value did not change or was removed.") @Nullable String value,
+
             @JsonPropertyDescription("True if the key was removed or its file was deleted; otherwise absent.") @Nullable Boolean removed) {}
 }

@@ -5,4 +5,5 @@ import org.jspecify.annotations.Nullable;
 
 /** A pause, a pin or a kill switch. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record OverrideInfo(String by, String since, String why, @Nullable String until) {}
+public record OverrideInfo(
+        String by, String since, String why, @Nullable String until) {}

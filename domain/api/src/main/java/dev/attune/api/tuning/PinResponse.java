@@ -9,4 +9,5 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PinResponse(
         @JsonUnwrapped OverrideInfo info,
+
         @JsonPropertyDescription("The release that set the value.") @Nullable Long release) {}

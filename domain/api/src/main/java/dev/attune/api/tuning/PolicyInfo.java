@@ -15,9 +15,15 @@ public record PolicyInfo(
         @JsonUnwrapped Definition definition,
         @JsonUnwrapped Timing timing,
         @Nullable Range range,
-        @JsonPropertyDescription("Why automation is switched off; empty if it is on.") String off,
+
+        @JsonPropertyDescription("Why automation is switched off; empty if it is on.")
+        String off,
+
         String pinned,
-        @JsonPropertyDescription("Why the policy cannot decide; empty if it can.") String problem,
+
+        @JsonPropertyDescription("Why the policy cannot decide; empty if it can.")
+        String problem,
+
         @JsonUnwrapped State state) {
     /** The settings from the policy file. */
     public record Definition(
@@ -43,18 +49,23 @@ public record PolicyInfo(
             @Nullable Long decisions,
             @Nullable String value,
             @Nullable String lastGood,
+
             @Nullable @JsonPropertyDescription("Why the policy only recommends; empty while it is trusted.")
-                    String tripped,
+            String tripped,
+
             @Nullable Boolean goalLost,
+
             @JsonPropertyDescription("The share of the time, of about the last day, in which the goal was met.")
-                    @Nullable Double withinGoal,
+            @Nullable Double withinGoal,
+
             @Nullable Last last,
             @Nullable Waiting waiting,
             @Nullable Moving rollout,
             @Nullable Verifying verifying) {}
 
     /** The newest decision. */
-    public record Last(long decision, String time, @JsonUnwrapped DecisionResult result) {}
+    public record Last(
+            long decision, String time, @JsonUnwrapped DecisionResult result) {}
 
     /** A change that waits for approval. */
     public record Waiting(long decision, String from, String to, String until, List<String> approvers) {}

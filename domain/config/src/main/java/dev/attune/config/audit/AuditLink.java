@@ -81,7 +81,11 @@ public record AuditLink(long number, long revision, String previous, String hash
      * @param hash the hash of the last link; empty for none
      * @param paged null until a link is stored in a page
      */
-    public record Head(long number, String hash, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PagedPart paged) {
+    public record Head(
+            long number,
+            String hash,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PagedPart paged) {
         /** The head of an empty chain. */
         public static final Head EMPTY = new Head(0, "");
 

@@ -42,6 +42,7 @@ public record RollbackRecord(
             long before,
             long after,
             Reversal reversal,
+
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Long> passed) {}
 
     /**

@@ -14,4 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RuleStep(
-        long base, @Nullable GrayRule before, int positionBefore, @Nullable GrayRule after, int positionAfter) {}
+        long base,
+        @Nullable GrayRule before,
+        int positionBefore,
+        @Nullable GrayRule after,
+        int positionAfter) {}

@@ -34,7 +34,10 @@ public record WriteResult(
         String delivery,
         List<String> applications,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean truncated,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<TestRecord> tests,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<TestRecord> tests,
+
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StopRecord stop) {
     private static final String FOLDER = "audit/result/";
     private static final int APPLICATIONS_MAX = 1_000;

@@ -24,7 +24,10 @@ public record CanaryEdit(
      * @param base the release that was current
      * @param rule null if there was none
      */
-    public record Replaced(long base, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable GrayRule rule) {}
+    public record Replaced(
+            long base,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable GrayRule rule) {}
 
     public CanaryEdit {
         Names.require("rule", name);

@@ -26,7 +26,11 @@ public final class KeyDiff {
      * @param after null when the key is gone
      * @param profile the scope of the key's document; null for what readers without a profile get
      */
-    public record Entry(String key, @Nullable String before, @Nullable String after, @Nullable String profile) {
+    public record Entry(
+            String key,
+            @Nullable String before,
+            @Nullable String after,
+            @Nullable String profile) {
         public Entry(String key, @Nullable String before, @Nullable String after) {
             this(key, before, after, null);
         }

@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param path the names of the key from the root, if one of them may contain a dot; empty to split the key at its dots
  */
 public record KeyEdit(
-        String key, @Nullable String value, @Nullable LiteralType type, @Nullable String profile, List<String> path) {
+        String key,
+        @Nullable String value,
+        @Nullable LiteralType type,
+        @Nullable String profile,
+        List<String> path) {
     private static final int LENGTH_MAX = 1024;
 
     public KeyEdit(String key, @Nullable String value, @Nullable LiteralType type, @Nullable String profile) {

@@ -87,7 +87,11 @@ public record InstanceRecord(
      * @param running the release that the instance uses instead of a rejected one; null if it is not known
      */
     public record State(
-            long release, boolean applied, String reason, @Nullable KeyReport keys, @Nullable Long running) {
+            long release,
+            boolean applied,
+            String reason,
+            @Nullable KeyReport keys,
+            @Nullable Long running) {
         /** Creates a state without key statuses. */
         public State(long release, boolean applied, String reason) {
             this(release, applied, reason, null, null);

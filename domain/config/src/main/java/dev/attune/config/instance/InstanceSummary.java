@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param run identifies the process of the node, which changes with every restart
  * @param voting whether one of the instances votes, or a voter is expected to reconnect; null if the node does not say
  */
-public record InstanceSummary(int instances, int run, @Nullable Boolean voting) {
+public record InstanceSummary(
+        int instances, int run, @Nullable Boolean voting) {
     /** The keys of summaries, node leases and stored {@link InstanceRecord}s. */
     public static final KeyRange ALL_INSTANCE_KEYS = KeyRange.prefix(SystemKeys.of("instance"));
 

@@ -26,9 +26,10 @@ public record InverseEdit(Document before, Document written) {
         if (changed.isEmpty()) return combine(written, current, keys);
         if (keys.isWholeFile() || KeySet.between(before, written).equals(changed)) return mergeLines(current);
         // The other keys stay out of the merge of lines, where a new comment or a tuned value would be a conflict.
-        return combine(written, written, changed).flatMap(half -> new InverseEdit(half, written)
-                .mergeLines(current)
-                .flatMap(merged -> combine(half, merged, keys.without(changed))));
+        return combine(written, written, changed)
+                .flatMap(half -> new InverseEdit(half, written)
+                        .mergeLines(current)
+                        .flatMap(merged -> combine(half, merged, keys.without(changed))));
     }
 
     private Optional<Document> combine(Document base, Document current, KeySet keys) {

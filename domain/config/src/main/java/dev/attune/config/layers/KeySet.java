@@ -44,8 +44,8 @@ public final class KeySet {
 
     /** Returns the keys that these edits name, whether or not they change them. */
     public static KeySet of(List<KeyEdit> edits) {
-        return new KeySet(
-                edits.stream().map(each -> new ScopedKey(Objects.requireNonNullElse(each.profile(), ""), each.key())));
+        return new KeySet(edits.stream()
+                .map(each -> new ScopedKey(Objects.requireNonNullElse(each.profile(), ""), each.key())));
     }
 
     /** Returns these keys of the document for all profiles. */

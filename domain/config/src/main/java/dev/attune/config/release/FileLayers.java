@@ -30,7 +30,11 @@ public final class FileLayers {
      * @param keys the keys that it does not take from the current release
      * @param ruleKeys those of its canary rule; null if it has none
      */
-    public record Version(String name, long release, KeySet keys, @Nullable KeySet ruleKeys) {}
+    public record Version(
+            String name,
+            long release,
+            KeySet keys,
+            @Nullable KeySet ruleKeys) {}
 
     private final Coordinate file;
     private final Pointer pointer;

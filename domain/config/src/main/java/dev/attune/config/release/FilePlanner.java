@@ -458,7 +458,11 @@ public final class FilePlanner {
     }
 
     /** The bytes of a release with their hash, their format unless the file name implies it, and {@link StoredRelease#tuned}. */
-    public record Content(Bytes bytes, String sha256, @Nullable Format declaredFormat, @Nullable TunedValues tuned) {
+    public record Content(
+            Bytes bytes,
+            String sha256,
+            @Nullable Format declaredFormat,
+            @Nullable TunedValues tuned) {
         Content(Bytes bytes, @Nullable Format declaredFormat, @Nullable TunedValues tuned) {
             this(bytes, Digests.sha256(bytes), declaredFormat, tuned);
         }

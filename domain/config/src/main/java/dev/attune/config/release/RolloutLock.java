@@ -21,7 +21,12 @@ import org.jspecify.annotations.Nullable;
  * @param rules null unless the write edits a canary rule. Unless it releases that rule, {@code release} and {@code former} are then equal
  */
 public record RolloutLock(
-        long rollout, long release, long former, Cohort cohort, Map<Long, Long> copies, @Nullable RuleSwitch rules) {
+        long rollout,
+        long release,
+        long former,
+        Cohort cohort,
+        Map<Long, Long> copies,
+        @Nullable RuleSwitch rules) {
     /** The numbers of checked writes start here. Those of rollouts count from 1. */
     public static final long FIRST_WRITE = Directive.FIRST_WRITE;
 

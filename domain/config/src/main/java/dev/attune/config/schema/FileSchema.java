@@ -47,9 +47,9 @@ public final class FileSchema {
 
     private static final ObjectMapper JSON =
             new ObjectMapper(JsonFactories.builder().build());
-    private static final JsonSchemaFactory FACTORY =
-            JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012, builder -> builder.schemaLoaders(
-                            loaders -> loaders.add(DisallowSchemaLoader.getInstance()))
+    private static final JsonSchemaFactory FACTORY = JsonSchemaFactory.getInstance(
+            SpecVersion.VersionFlag.V202012,
+            builder -> builder.schemaLoaders(loaders -> loaders.add(DisallowSchemaLoader.getInstance()))
                     .metaSchema(ViolationLimiter.limit(JsonMetaSchema.getV202012()))
                     .enableSchemaCache(false)
                     .metaSchemaFactory((iri, factory, config) -> ViolationLimiter.limit(

@@ -34,10 +34,7 @@ class StoppedEditTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             a.yaml | k: 10 | k: 99 | k: 12 | {k: 99, m: 1} | ADDS k=99
             a.yaml | k: 10 | k: 99 | k: 10 | k: 15 |
             a.yaml | k: 10 | k: 99 | k: 99 | {k: 99, m: 1} |
@@ -143,12 +140,11 @@ class StoppedEditTest {
     }
 
     private static String format(String file, List<Integer> routes) {
-        String route =
-                switch (file) {
-                    case "a.yaml" -> "- {id: rID, uri: uID, strip: 1}\n";
-                    case "a.properties" -> "r[AT].id=rID\nr[AT].uri=uID\nr[AT].strip=1\n";
-                    default -> "location rID {\n  pass uID;\n  strip 1;\n}\n";
-                };
+        String route = switch (file) {
+            case "a.yaml" -> "- {id: rID, uri: uID, strip: 1}\n";
+            case "a.properties" -> "r[AT].id=rID\nr[AT].uri=uID\nr[AT].strip=1\n";
+            default -> "location rID {\n  pass uID;\n  strip 1;\n}\n";
+        };
         return IntStream.range(0, routes.size())
                 .mapToObj(at -> route.replace("AT", "" + at).replace("ID", "" + routes.get(at)))
                 .collect(Collectors.joining("", file.equals("a.yaml") ? "r:\n" : "", ""));

@@ -13,11 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** In the contents, {@code S1} and {@code S2} stand for encrypted values, and a semicolon for a line end. */
 final class NamedSecretsTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             a.properties | a=1;p=S1                    | a=2;p={secret}                    | a=2;p=S1
             a.properties | p=open                      | p={secret}                        | p={secret}open
             a.json       | {"p": "S1"}                 | {"a": 2, "p": "{secret}"}         | {"a": 2, "p": "S1"}
@@ -32,11 +28,7 @@ final class NamedSecretsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             a.yaml | a: 1                                   | p: "{secret}"                | attune set e/a/f p
             a.yaml | u: [{n: a, p: "S1"}, {n: b, p: "S2"}]  | u: [{n: b, p: "{secret}"}]   | changed or moved
             a.ini  | [a];p=S1;[b];p=S2                      | [b];p={secret}               | several

@@ -20,10 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Promotions keep structure and list elements intact. The key {@code own} is always kept, and ¶ is a line break. */
 final class PromotedStructureTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiterString = " ¦ ",
-            textBlock =
-                    """
+    @CsvSource(delimiterString = " ¦ ", textBlock = """
 yaml ¦ l: {a.io/name: x} ¦ l: {own: 1} ¦ l: {own: 1, a.io/name: x}
 json ¦ {"h": {"a.com": 1}} ¦ {"own": 1} ¦ {"own": 1, "h": {"a.com": 1}}
 toml ¦ "a.b" = 1¶[e] ¦ own = 1¶ ¦ own = 1¶"a.b" = 1¶e = {}¶
@@ -44,10 +41,7 @@ toml ¦ # N¶[[l]]¶a = 1¶# O¶[[l]]¶a = 2¶ ¦ own = 1¶# O¶[[l]]¶a = 2¶ �
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiterString = " ¦ ",
-            textBlock =
-                    """
+    @CsvSource(delimiterString = " ¦ ", textBlock = """
 xml ¦ <c><a.b>1</a.b></c> ¦ <c><own>1</own></c> ¦ the tag or the nesting
 yaml ¦ p: !Ref x ¦ own: 1 ¦ the tag or the nesting
 yaml ¦ p: !Join [a] ¦ own: 1 ¦ the tag or the nesting
@@ -62,10 +56,7 @@ xml ¦ <c><l name="b"/></c> ¦ <c><l name="a" own="p"/><l name="b"/></c> ¦ anot
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiterString = " ¦ ",
-            textBlock =
-                    """
+    @CsvSource(delimiterString = " ¦ ", textBlock = """
 yaml ¦ r:¶  a: 1¶  # why¶  n: 1¶  z: 1¶own: s¶ ¦ own: p # mine¶r:¶    a: 2¶    # last¶    z: 1¶ ¦ own: p # mine¶r:¶    a: 1¶    # why¶    n: 1¶    # last¶    z: 1¶
 yaml ¦ r:¶  n:¶    l:¶    - x¶  z:¶    l:¶    - y¶ ¦ r:¶  own: 1¶  z:¶    l:¶    - y¶ ¦ r:¶  own: 1¶  n:¶    l:¶    - x¶  z:¶    l:¶    - y¶
 yaml ¦ a: 1¶b: 1¶n: 1¶z: 1¶ ¦ b: 1¶a: 1¶z: 1¶ ¦ b: 1¶a: 1¶n: 1¶z: 1¶
@@ -106,12 +97,11 @@ xml ¦ <c>¶ <n>1</n>¶ <own>1</own>¶</c> ¦ <c>¶ <own>2</own>¶</c> ¦ <c>¶ 
 
     /** Each file has its own values, indentation, line ends and empty lines. */
     private static String formatRules(String suffix, List<Integer> ids, Random random) {
-        String rule =
-                switch (suffix) {
-                    case "yaml" -> ">r%d:¶>>to: %d";
-                    case "json" -> ">\"r%d\": {¶>>\"to\": %d¶>}";
-                    default -> "rules.r%d.to=%d";
-                };
+        String rule = switch (suffix) {
+            case "yaml" -> ">r%d:¶>>to: %d";
+            case "json" -> ">\"r%d\": {¶>>\"to\": %d¶>}";
+            default -> "rules.r%d.to=%d";
+        };
         String rules = ids.stream()
                 .map(id -> (random.nextBoolean() ? "¶" : "") + rule.formatted(id, random.nextInt(2)))
                 .collect(Collectors.joining(suffix.equals("json") ? ",¶" : "¶"));

@@ -46,13 +46,12 @@ final class RandomFile {
 
     private void writeScalar(String key) {
         boolean number = random.nextBoolean();
-        List<String> quotes =
-                switch (format) {
-                    case YAML -> List.of("", "'", "\"");
-                    case TOML -> List.of("'", "\"");
-                    case JSON -> List.of("\"");
-                    default -> List.of("");
-                };
+        List<String> quotes = switch (format) {
+            case YAML -> List.of("", "'", "\"");
+            case TOML -> List.of("'", "\"");
+            case JSON -> List.of("\"");
+            default -> List.of("");
+        };
         String quote = number ? "" : quotes.get(random.nextInt(quotes.size()));
         if (format == Format.YAML && random.nextInt(8) == 0)
             text.append("&a").append(values.size()).append(' ');

@@ -14,10 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** In the contents, {@code S} stands for an encrypted value. */
 final class SecretPositionsTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             removed element  | [{n: a}, {n: b, v: S}]       | [{n: b, v: pw}]                | u[0].v
             inserted element | [{n: b, v: S}]               | [{n: a, v: x}, {n: b, v: pw}]  | u[0].v u[1].v
             appended element | [{n: b, v: S}]               | [{n: b, v: pw}, {n: a, v: x}]  | u[0].v u[1].v

@@ -19,12 +19,7 @@ final class TypedEditsTest {
     private static final String PROFILE = "spring.config.activate.on-profile";
 
     @ParameterizedTest
-    @CsvSource(
-            delimiterString = " ¦ ",
-            quoteCharacter = '`',
-            nullValues = "-",
-            textBlock =
-                    """
+    @CsvSource(delimiterString = " ¦ ", quoteCharacter = '`', nullValues = "-", textBlock = """
 yaml ¦ ttl: 60 ¦ ttl ¦ -1 ¦ ttl: -1
 yaml ¦ ttl: 60 ¦ ttl ¦ 1m ¦ ttl: 1m
 yaml ¦ mode: 0644 ¦ mode ¦ 0755 ¦ mode: 0755
@@ -73,11 +68,7 @@ properties ¦ a=1¶a.b=2¶a=3¶ ¦ a ¦ - ¦ a.b=2¶
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiterString = " ¦ ",
-            nullValues = "-",
-            textBlock =
-                    """
+    @CsvSource(delimiterString = " ¦ ", nullValues = "-", textBlock = """
 l: [a] ¦ l[5] ¦ x ¦ l is a list of 1
 l: [] ¦ l ¦ x ¦ l[+] to append
 m: {a: 1} ¦ m ¦ x ¦ m is a map
@@ -171,9 +162,7 @@ a: &x {t: 1}¶b: {<<: *x} ¦ b.t ¦ - ¦ comes from an anchor
         for (String logger : List.of("com.example.orders", "org.shop.web.cart", "org.shop"))
             text = KeyEdits.set("a.yaml", text, "logging.level." + logger, "debug");
 
-        assertThat(text.toUtf8())
-                .isEqualTo(
-                        """
+        assertThat(text.toUtf8()).isEqualTo("""
                         logging:
                           level:
                             com.example: info

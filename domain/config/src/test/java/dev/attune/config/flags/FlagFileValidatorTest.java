@@ -13,8 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class FlagFileValidatorTest {
-    private static final String VALID =
-            """
+    private static final String VALID = """
             {"flags": {"ui": {
               "state": "ENABLED",
               "variants": {"on": true, "off": false},

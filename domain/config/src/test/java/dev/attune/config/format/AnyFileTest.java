@@ -31,11 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Files that are not plain maps of keys, declared formats and names with folders. */
 final class AnyFileTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
 a.xml | <!DOCTYPE c><c><a>1</a></c> | {a=1}
 a.xml | <?xml version="1.0"?><!-- > --><!DOCTYPE c SYSTEM "missing.dtd" [<!-- ' --><!ATTLIST a b CDATA "]>">]><c><a>1</a></c> | {a=1}
 a.yaml | - id: x | {[0].id=x}
@@ -48,11 +44,7 @@ a.json | {/* " */ "u": "a//b,]", } // end | {u=a//b,]}
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
 a.yaml | port:8080
 a.yaml | replicas: {{ .Values.replicas }}
 a.json | {"url": "a//b",}

@@ -12,8 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 final class TomlRewriterTest {
-    private static final String TEXT =
-            """
+    private static final String TEXT = """
             db = { # primary
               at = 07:30, # }
               since = 2026-01-02 03:04Z,

@@ -24,10 +24,7 @@ final class InverseEditTest {
     private record Route(int id, int timeout) {}
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             a.conf | a 1;b 1;     | a 2;b 1;     | a 2;b 2;          | a 1;b 2;
             a.conf | a 1          | a 2          | a 2;b 2           | a 1;b 2
             a.conf | a 1;x;b 1;y; | a 2;x;b 2;y; | a 1;x;b 2;y;z;    | a 1;x;b 1;y;z;

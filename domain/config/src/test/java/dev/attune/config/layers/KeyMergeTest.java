@@ -14,11 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** In the contents, a semicolon stands for a line end. */
 final class KeyMergeTest {
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             a.yaml       | a l | a: 1;b: 1;c: 1;l: [1, 2]; | a: 2;b: 2;l: [1, 5]; | a: 9 # try;b: 1;c: 1;l: [7, 2]; | a: 9 # try;b: 2;l: [7, 2];
             a.properties | a   | a=50;            | a=10;                 | a=50;                | a=50;
             a.properties | a   | a=1;b=1;         | b=1;                  | a=2;b=1;             | a=2;b=1;
@@ -41,11 +37,7 @@ final class KeyMergeTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             a.properties | a=1;b=1;          | a=2;b=1;            | a=1;b=2;          | a=2;b=2;
             a.properties | a=1;b=1;          | a=2;b=1;            | a=1;# why;b=2;    | a=2;# why;b=2;
             a.properties | a=1;b=1;          | a=2;# why;b=1;      | a=1;b=2;          | a=2;# why;b=2;

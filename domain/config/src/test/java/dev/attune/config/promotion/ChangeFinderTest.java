@@ -13,9 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ChangeFinderTest {
     /** Each word is a release of the source (s) or the target (t) with its value. A dash lacks the key, and a tilde is pruned. */
     @ParameterizedTest
-    @CsvSource(
-            textBlock =
-                    """
+    @CsvSource(textBlock = """
                     s8 t8 s12, copied
                     t8 s8 s12 s14, copied
                     s8 s12 t8, copied

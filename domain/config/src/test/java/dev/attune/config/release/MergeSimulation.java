@@ -139,9 +139,10 @@ final class MergeSimulation {
                 pointer.findLock(change.number).orElseThrow().with(change.staged ? COHORT : Cohort.NOBODY));
         if (choice == 1) {
             change.applied = !change.applied;
-            pointer = pointer.switchChange(change.number, change.applied, number -> find(number)
-                    .release()
-                    .sha256());
+            pointer = pointer.switchChange(
+                    change.number,
+                    change.applied,
+                    number -> find(number).release().sha256());
         } else if (choice == 2) {
             pointer = pointer.withoutLock(change.number);
             open.remove(change);

@@ -13,8 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class SpellingAlignerTest {
-    private static final FileSchema SCHEMA = schema(
-            """
+    private static final FileSchema SCHEMA = schema("""
         {"$defs": {"small": {"type": "integer", "maximum": 100}, "client": {"properties": {"read-timeout": {"$ref": "#/$defs/small"}}}},
          "allOf": [{"properties": {"server.port": {"$ref": "#/$defs/small"}}}],
          "properties": {
@@ -62,8 +61,7 @@ final class SpellingAlignerTest {
 
     @Test
     void misspelledKeyword_isNamedUnlikePropertiesAndExtensions() {
-        FileSchema schema = schema(
-                """
+        FileSchema schema = schema("""
             {"$id": "urn:a", "$comment": "", "title": "", "x-type": 1, "markdownDescription": "", "minProperties": 1, "default": {"typo": 1},
              "properties": {"max": {"maximun": 5, "examples": [], "deprecated": true, "nullable": true}}}
             """);

@@ -22,8 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class TemplateRendererTest {
-    private static final String VALUES =
-            """
+    private static final String VALUES = """
             port: 80
             tls: false
             gzip: on
@@ -48,10 +47,7 @@ final class TemplateRendererTest {
             new InstanceSpec("web1", "prod", "lb", "default", "", "10.0.0.1", Map.of("zone", "a"));
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             {{port}} {{ servers[1].host }} {{servers.0.host}}          | 80 h2 h1
             {{text}}                                                   | <a & b> {{port}}
             {{#servers}}{{host}}:{{port}};{{/servers}}                 | h1:80;h2:81;
@@ -73,10 +69,7 @@ final class TemplateRendererTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             {{prot}}                        | line 1: no key prot
             {{#server}}x{{/server}}         | line 1: no key server
             {{users.eve}}                   | line 1: no key users.eve
@@ -138,9 +131,7 @@ final class TemplateRendererTest {
         MergedKeys merged = new MergedKeys();
         files.forEach(file -> merged.add(Objects.requireNonNull(file.keys())));
 
-        assertThat(JsonRenderer.render(merged.keys(), files))
-                .isEqualToIgnoringWhitespace(
-                        """
+        assertThat(JsonRenderer.render(merged.keys(), files)).isEqualToIgnoringWhitespace("""
                         {"pool": {"size": "5", "max": 7}, "hosts": ["x"], "c": "NO", "m": "0660", "t": {"404": "a"},
                          "q": {"a.com": 1.10}, "r": [{}, {"n": null}], "e": {}}
                         """);

@@ -105,12 +105,11 @@ public record Harm(
     private String describeOtherWork() {
         if (symptom == Symptom.SILENT)
             return "the " + kind.describe(subject) + " have stopped: none instead of about " + Math.round(before);
-        String outcome =
-                switch (symptom) {
-                    case REJECTS -> "were refused";
-                    case ABANDONED -> "were canceled";
-                    default -> "failed";
-                };
+        String outcome = switch (symptom) {
+            case REJECTS -> "were refused";
+            case ABANDONED -> "were canceled";
+            default -> "failed";
+        };
         return Math.round(after * count) + " of " + count + " " + kind.describe(subject) + " " + outcome + " (before: "
                 + formatShare(before) + ")";
     }

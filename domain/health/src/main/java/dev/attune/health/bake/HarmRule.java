@@ -242,8 +242,9 @@ public final class HarmRule {
         for (Threshold each : thresholds) {
             if (count(each.symptom, newest) == 0 || ignores(each.symptom, operation)) continue;
             Optional<Found> found = findWindow(
-                            each.sure ? SURE_STEPS : LASTING_STEPS, requestsMin, step -> step.get(operation)
-                                    .all())
+                            each.sure ? SURE_STEPS : LASTING_STEPS,
+                            requestsMin,
+                            step -> step.get(operation).all())
                     .flatMap(window -> compareShares(each, operation, window));
             if (found.isPresent()) return found;
         }
@@ -389,8 +390,10 @@ public final class HarmRule {
                 || ignores(Symptom.SLOWS, operation)
                 || reference.usual().get(operation).timed() < ROUTE_REQUESTS_MIN
                 || isSlow(operation, reference.latest())) return Optional.empty();
-        return findWindow(LASTING_STEPS, REQUESTS_MIN, each -> measure(operation, each)
-                        .count())
+        return findWindow(
+                        LASTING_STEPS,
+                        REQUESTS_MIN,
+                        each -> measure(operation, each).count())
                 // Adding up all operations is expensive.
                 .filter(window -> operation.equals(Period.ALL)
                         || window.holds(

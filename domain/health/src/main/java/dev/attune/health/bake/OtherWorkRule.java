@@ -121,8 +121,9 @@ public final class OtherWorkRule {
 
     /** Returns a sign of harm that needs more time to be confirmed. */
     public Optional<Harm> findSuspicion() {
-        return findLasting(SURE_STEPS).map(Found::harm).or(() -> findOnOperations(this::findNoSuccess)
-                .map(Found::harm));
+        return findLasting(SURE_STEPS)
+                .map(Found::harm)
+                .or(() -> findOnOperations(this::findNoSuccess).map(Found::harm));
     }
 
     private Optional<Found> findLasting(int stepsMin) {
@@ -220,8 +221,12 @@ public final class OtherWorkRule {
                 || operation.equals(Period.ALL)
                 || !reference.covers(operation)
                 || isSlow.test(reference.latest().get(operation))) return Optional.empty();
-        return Window.find(own, reference.stepsPerReport(), stepsMin, HarmRule.REQUESTS_MIN, each -> each.get(operation)
-                        .timed())
+        return Window.find(
+                        own,
+                        reference.stepsPerReport(),
+                        stepsMin,
+                        HarmRule.REQUESTS_MIN,
+                        each -> each.get(operation).timed())
                 .filter(window -> window.holds(operation, isSlow))
                 .flatMap(window -> {
                     Figures figures = new Figures(operation, window.steps().size());

@@ -44,8 +44,9 @@ record GrossHarm(Reference before) {
                 ? before.limitTo(each -> each.limitTo(each.instances().names()))
                 : own;
         Period now = all.limitTo(instances);
-        return findUnready(now).or(() -> new GrossHarm(own).findHang(now)).or(() -> new GrossHarm(known)
-                .findInWork(now, false));
+        return findUnready(now)
+                .or(() -> new GrossHarm(own).findHang(now))
+                .or(() -> new GrossHarm(known).findInWork(now, false));
     }
 
     /** Returns the harm to the application, or to one of its operations. */
@@ -79,14 +80,13 @@ record GrossHarm(Reference before) {
     private Optional<Harm> findHang(Period now) {
         if (!now.isHeard()) return Optional.empty();
         double expected = Math.min(expectSuccesses(before.usual(), now), expectSuccesses(before.latest(), now));
-        boolean hangs =
-                switch (before.readProgress(now)) {
-                    case IDLE -> false;
-                    case STUCK ->
-                        before.readProgress(before.latest()) != WorkProgress.STUCK
-                                && !(now.total().all() > SUCCESSES_KEPT * expected);
-                    case UNKNOWN -> expected >= SILENCED_MIN && now.total().all() < SILENT_SHARE * expected;
-                };
+        boolean hangs = switch (before.readProgress(now)) {
+            case IDLE -> false;
+            case STUCK ->
+                before.readProgress(before.latest()) != WorkProgress.STUCK
+                        && !(now.total().all() > SUCCESSES_KEPT * expected);
+            case UNKNOWN -> expected >= SILENCED_MIN && now.total().all() < SILENT_SHARE * expected;
+        };
         return hangs ? Optional.of(new Harm(Symptom.SILENT, "", List.of(), expected, 0, 0, false)) : Optional.empty();
     }
 

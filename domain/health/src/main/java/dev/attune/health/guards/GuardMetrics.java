@@ -26,10 +26,12 @@ public final class GuardMetrics {
         if (guard instanceof GuardSpec.Http && HttpMetrics.find(sent).isEmpty())
             return Optional.of(HttpMetrics.describeAbsence(sent));
         if (!(guard instanceof GuardSpec.Events events)) return Optional.empty();
-        return Optional.ofNullable(events.exposure()).flatMap(sent::findProblem).or(() -> sent.findProblem(
-                        events.events())
-                .filter(problem -> !events.absentIsZero())
-                .map(problem -> problem + "; if it appears only with the first event, add absentIsZero to the guard"));
+        return Optional.ofNullable(events.exposure())
+                .flatMap(sent::findProblem)
+                .or(() -> sent.findProblem(events.events())
+                        .filter(problem -> !events.absentIsZero())
+                        .map(problem ->
+                                problem + "; if it appears only with the first event, add absentIsZero to the guard"));
     }
 
     /** Returns the verdict of a guard that would count nothing because its metrics are not sent. */

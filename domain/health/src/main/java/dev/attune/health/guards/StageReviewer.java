@@ -130,16 +130,13 @@ final class StageReviewer {
     }
 
     private Optional<Objection> findObjection(GuardSpec.Http guard) {
-        List<Symptom> symptoms =
-                switch (guard.aspect()) {
-                    case ERRORS -> List.of(Symptom.FAILS);
-                    // Instances in an outage are no reference for the speed or the load of those that work.
-                    case LATENCY -> isRepair ? List.of() : List.of(Symptom.SLOWS);
-                    case THROUGHPUT ->
-                        isRepair
-                                ? LOSSES
-                                : List.of(Symptom.REJECTS, Symptom.ABANDONED, Symptom.REDIRECTS, Symptom.SILENT);
-                };
+        List<Symptom> symptoms = switch (guard.aspect()) {
+            case ERRORS -> List.of(Symptom.FAILS);
+            // Instances in an outage are no reference for the speed or the load of those that work.
+            case LATENCY -> isRepair ? List.of() : List.of(Symptom.SLOWS);
+            case THROUGHPUT ->
+                isRepair ? LOSSES : List.of(Symptom.REJECTS, Symptom.ABANDONED, Symptom.REDIRECTS, Symptom.SILENT);
+        };
         double margin = guard.guard().margin();
         List<Symptom> onCanaries = symptoms.stream()
                 .filter(each -> hasRoutes || each == Symptom.REDIRECTS || each == Symptom.SLOWS)

@@ -26,7 +26,10 @@ final class TrafficReader {
 
     /** @param seconds null if the sums have not arrived */
     private record Source(
-            HttpMetrics.Group group, boolean isBreakdown, StepTotals counts, @Nullable StepTotals seconds) {}
+            HttpMetrics.Group group,
+            boolean isBreakdown,
+            StepTotals counts,
+            @Nullable StepTotals seconds) {}
 
     TrafficReader(SignalQuery query, HttpMetrics metrics, SentMetrics sent) {
         this.query = query;

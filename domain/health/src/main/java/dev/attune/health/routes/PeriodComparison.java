@@ -97,15 +97,14 @@ final class PeriodComparison {
 
     Figures compare(Symptom symptom, String route, RouteMargins margins) {
         RouteMargins.Margin margin = margins.of(route);
-        Figures found =
-                switch (symptom) {
-                    case FAILS -> compareFailures(route, margin.share());
-                    case REJECTS, ABANDONED -> findReplaced(symptom, route, margin.share());
-                    case REDIRECTS -> findReplaced(symptom, route, route.equals(Period.ALL) ? HALF / 2 : HALF);
-                    case SILENT -> findVanished(route);
-                    case SLOWS -> compareDurations(route, margin);
-                    case DIES, UNREADY, NEW_ERROR -> Figures.NONE;
-                };
+        Figures found = switch (symptom) {
+            case FAILS -> compareFailures(route, margin.share());
+            case REJECTS, ABANDONED -> findReplaced(symptom, route, margin.share());
+            case REDIRECTS -> findReplaced(symptom, route, route.equals(Period.ALL) ? HALF / 2 : HALF);
+            case SILENT -> findVanished(route);
+            case SLOWS -> compareDurations(route, margin);
+            case DIES, UNREADY, NEW_ERROR -> Figures.NONE;
+        };
         return found.score() > 0 ? found : Figures.NONE;
     }
 

@@ -314,8 +314,9 @@ public final class TrafficLog {
         // A few retried messages are usual, even if they are most of a step.
         if (now.errors() < (kind.isRetried() ? OUTAGE_RETRIES_MIN : OUTAGE_FAILURES_MIN) || blocks.isEmpty())
             return false;
-        Work usual = Period.total(blocks.stream().map(Block::period).toList(), each -> each.select(kind)
-                .total());
+        Work usual = Period.total(
+                blocks.stream().map(Block::period).toList(),
+                each -> each.select(kind).total());
         int usualSteps = blocks.stream()
                 .mapToInt(each -> each.period.select(kind).steps())
                 .sum();

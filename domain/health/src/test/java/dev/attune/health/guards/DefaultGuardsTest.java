@@ -100,8 +100,9 @@ class DefaultGuardsTest {
             StageVerdict verdict = new Fleet(situation, seed).release(Effect.NONE).verdict;
 
             assertThat(verdict.verdict()).as("seed %d: %s", seed, verdict).isEqualTo(Verdict.OK);
-            assertThat(verdict.tiles()).hasSize(3).noneMatch(tile -> tile.reason()
-                    .contains("-0%"));
+            assertThat(verdict.tiles())
+                    .hasSize(3)
+                    .noneMatch(tile -> tile.reason().contains("-0%"));
         }
     }
 
@@ -116,8 +117,9 @@ class DefaultGuardsTest {
 
             if (effect == Effect.NONE) assertThat(verdicts).hasSize(3).allMatch(each -> each.verdict() == Verdict.OK);
             else
-                assertThat(verdicts).as("%s", effect).anyMatch(each -> each.verdict()
-                        .rollsBack());
+                assertThat(verdicts)
+                        .as("%s", effect)
+                        .anyMatch(each -> each.verdict().rollsBack());
         }
     }
 

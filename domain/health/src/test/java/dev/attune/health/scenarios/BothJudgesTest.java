@@ -241,12 +241,11 @@ final class BothJudgesTest {
     private static Judged runStage(RouteScenario scenario, Gauges gauges) {
         SimulatedShop shop = open(scenario, gauges);
         CanaryJudge.Decision decision = shop.runProtected();
-        Result result =
-                switch (decision.result()) {
-                    case PASSED -> Result.CLEAR;
-                    case NOT_JUDGED -> Result.NOT_JUDGED;
-                    default -> Result.HARM;
-                };
+        Result result = switch (decision.result()) {
+            case PASSED -> Result.CLEAR;
+            case NOT_JUDGED -> Result.NOT_JUDGED;
+            default -> Result.HARM;
+        };
         return new Judged(result, decision.reason(), false, shop.seconds());
     }
 
@@ -266,12 +265,11 @@ final class BothJudgesTest {
             bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
             BakeVerdict verdict = bake.takeVerdicts().get(1L);
             if (verdict == null) continue;
-            Result result =
-                    switch (verdict.result()) {
-                        case NO_HARM_SEEN -> Result.CLEAR;
-                        case NOT_JUDGED, BAKING -> Result.NOT_JUDGED;
-                        case WORSE -> Result.HARM;
-                    };
+            Result result = switch (verdict.result()) {
+                case NO_HARM_SEEN -> Result.CLEAR;
+                case NOT_JUDGED, BAKING -> Result.NOT_JUDGED;
+                case WORSE -> Result.HARM;
+            };
             boolean sure = bake.finding().filter(each -> each.harm().sure()).isPresent();
             return new Judged(result, verdict.detail(), sure, shop.seconds());
         }

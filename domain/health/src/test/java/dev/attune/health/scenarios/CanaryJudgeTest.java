@@ -105,8 +105,8 @@ final class CanaryJudgeTest {
     @ParameterizedTest
     @ValueSource(ints = {10, 15})
     void promptHarmThatEndsWithTheUndo_needsNoSecondTest(int reportSeconds) {
-        var write = new SimulatedWrite(
-                shop(20, x -> x.when(x.hasRelease, () -> x.answer(ALL, 302, 1))).reportingEvery(reportSeconds));
+        var write = new SimulatedWrite(shop(20, x -> x.when(x.hasRelease, () -> x.answer(ALL, 302, 1)))
+                .reportingEvery(reportSeconds));
 
         assertThat(write.run())
                 .matches(each -> each.result() == Result.FAILED && each.reason().contains("redirect"));
@@ -178,8 +178,8 @@ final class CanaryJudgeTest {
 
     @Test
     void failuresThatEndWhenTheValueArrives_areNotItsOwn() {
-        var write = new SimulatedWrite(
-                shop(1, x -> x.when(x.instance == 0 && x.time > -30 && x.time < 0, () -> x.answer(ALL, 500, 1))));
+        var write = new SimulatedWrite(shop(
+                1, x -> x.when(x.instance == 0 && x.time > -30 && x.time < 0, () -> x.answer(ALL, 500, 1))));
 
         assertThat(write.run().result()).isIn(Result.PASSED, Result.NOT_JUDGED);
         assertThat(write.countTests()).isEqualTo(1);

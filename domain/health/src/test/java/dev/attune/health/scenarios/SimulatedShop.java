@@ -353,18 +353,16 @@ final class SimulatedShop {
     /** Returns the counts and sums of a source, alternately. */
     private static List<SeriesId> listSeries(Source source) {
         String[] route = source.route.split(" ", 2);
-        String status =
-                switch (source.status) {
-                    case ShopSecond.ABANDONED -> "UNKNOWN";
-                    case ShopSecond.ABANDONED_IN_BOOT_2, ShopSecond.BROKEN_STREAM -> "200";
-                    default -> String.valueOf(source.status);
-                };
-        String exception =
-                switch (source.status) {
-                    case ShopSecond.ABANDONED_IN_BOOT_2 -> "CancelledServerWebExchangeException";
-                    case ShopSecond.BROKEN_STREAM -> "IllegalStateException";
-                    default -> "none";
-                };
+        String status = switch (source.status) {
+            case ShopSecond.ABANDONED -> "UNKNOWN";
+            case ShopSecond.ABANDONED_IN_BOOT_2, ShopSecond.BROKEN_STREAM -> "200";
+            default -> String.valueOf(source.status);
+        };
+        String exception = switch (source.status) {
+            case ShopSecond.ABANDONED_IN_BOOT_2 -> "CancelledServerWebExchangeException";
+            case ShopSecond.BROKEN_STREAM -> "IllegalStateException";
+            default -> "none";
+        };
         String id = "i" + source.instance;
         Map<String, String> labels = Map.of(
                 "method",

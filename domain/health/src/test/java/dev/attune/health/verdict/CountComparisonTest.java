@@ -16,10 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code 3x20} stands for three steps in each of which 20 of 100 requests fail. Both groups have the same past. */
 class CountComparisonTest {
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             harm after an outage              | 9x0 2x100 12x0 | 2x30                | 2x0             | REGRESSION
             the same without a baseline       | 9x0 20x100 6x0 | 2x30                | ''              | REGRESSION
             as many as usual                  | 30x2           | 18x2                | 18x2            | OK

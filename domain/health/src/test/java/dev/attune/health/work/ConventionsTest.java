@@ -30,8 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The same harm in the metrics of different libraries, before both judges. */
 final class ConventionsTest {
-    private static final String LIBRARIES =
-            """
+    private static final String LIBRARIES = """
             http_server_requests_seconds,         status,                    uri,         1
             http_server_requests_milliseconds,    status,                    uri,         1000
             http_server_request_duration_seconds, http_response_status_code, http_route,  1

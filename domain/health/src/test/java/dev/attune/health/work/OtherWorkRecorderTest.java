@@ -42,10 +42,7 @@ final class OtherWorkRecorderTest {
 
     /** The first seven rows have the labels of OpenTelemetry's Java agent 2.34. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             rpc_server_duration_milliseconds | rpc_service=B rpc_method=C rpc_grpc_status_code=0 | CALLS | the method B/C | DONE
             rpc_server_duration_milliseconds | rpc_service=B rpc_method=C rpc_grpc_status_code=2 | CALLS | the method B/C | FAILED
             rpc_server_duration_milliseconds | rpc_service=B rpc_method=C rpc_grpc_status_code=13 | CALLS | the method B/C | FAILED

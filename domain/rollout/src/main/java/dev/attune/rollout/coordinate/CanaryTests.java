@@ -65,8 +65,10 @@ final class CanaryTests {
         if (rollout.hasRestarts() || findTarget(CanaryTests::hasRefused).isPresent()) return Optional.empty();
         Optional<String> failure = findVerdict(VerdictCause.DOUBT).or(this::findLoss);
         if (failure.isEmpty())
-            return findVerdict(VerdictCause.UNTESTED).map(this::giveUp).or(() -> findVerdict(VerdictCause.IDLE)
-                    .map(why -> withdraw(rollout, StepCause.CANARY_IDLE.encode() + why)));
+            return findVerdict(VerdictCause.UNTESTED)
+                    .map(this::giveUp)
+                    .or(() -> findVerdict(VerdictCause.IDLE)
+                            .map(why -> withdraw(rollout, StepCause.CANARY_IDLE.encode() + why)));
         if (record.isSecondTest())
             return Optional.of(Moves.back(
                     rollout,

@@ -264,10 +264,12 @@ public final class Coordinator {
     private static Optional<Transition> await(Rollout rollout, CoordinatorInput around, RestartSequence restarts) {
         RolloutRecord record = rollout.record();
         Map<InstanceRef, InstanceProgress> open = new TreeMap<>();
-        rollout.targets().forEach((instance, target) -> PhaseDirectives.of(record, instance, target.progress())
-                .filter(kind -> kind != Directive.Kind.RESTART)
-                .filter(kind -> record.phase().isUndo() || !target.progress().isNewcomer())
-                .ifPresent(kind -> open.put(instance, target.progress())));
+        rollout.targets()
+                .forEach((instance, target) -> PhaseDirectives.of(record, instance, target.progress())
+                        .filter(kind -> kind != Directive.Kind.RESTART)
+                        .filter(kind ->
+                                record.phase().isUndo() || !target.progress().isNewcomer())
+                        .ifPresent(kind -> open.put(instance, target.progress())));
         if (open.isEmpty()) {
 
             if (restarts.isUnfinished() || restarts.isRestartedInstanceAway()) return restarts.startNext();

@@ -75,12 +75,11 @@ final class NonVoters {
         if (PhaseDirectives.of(record, instance, progress).isEmpty() && record.phase() != Phase.CAN_COMMIT)
             return Optional.empty();
         if (absentMillis != null) return Optional.of(drop(instance, progress, TargetCause.LEFT.encode()));
-        InstanceState response =
-                switch (record.phase()) {
-                    case CAN_COMMIT -> InstanceState.ACCEPTED;
-                    case STAGE, DO_COMMIT -> InstanceState.APPLIED;
-                    default -> InstanceState.REVERTED;
-                };
+        InstanceState response = switch (record.phase()) {
+            case CAN_COMMIT -> InstanceState.ACCEPTED;
+            case STAGE, DO_COMMIT -> InstanceState.APPLIED;
+            default -> InstanceState.REVERTED;
+        };
         return response == progress.state() ? Optional.empty() : Optional.of(advance(progress, response));
     }
 

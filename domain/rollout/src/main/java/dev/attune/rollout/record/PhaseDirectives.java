@@ -20,22 +20,21 @@ public final class PhaseDirectives {
         if (state == InstanceState.RESTART_PENDING && current) return Optional.empty();
         if (state == InstanceState.RESTARTING && current && !record.phase().isEnd())
             return Optional.of(Directive.Kind.RESTART);
-        boolean asked =
-                switch (record.phase()) {
-                    case QUEUED, PENDING, COMMITTED, ABORTED, ROLLED_BACK -> false;
-                    case CAN_COMMIT -> state == InstanceState.OFFERED;
-                    case PRE_COMMIT -> state == InstanceState.ACCEPTED;
-                    // A canary that abstained is asked again in each step, because it may have been repaired.
-                    case STAGE ->
-                        (state == InstanceState.OFFERED
-                                        || state == InstanceState.ACCEPTED
-                                        || (progress.abstains() && progress.step() < record.step()))
-                                && inCohort(record, instance, progress);
-                    case DO_COMMIT -> state != InstanceState.APPLIED && state != InstanceState.FAILED;
-                    case ABORTING -> state != InstanceState.FAILED;
-                    // A target that failed earlier is asked to revert. One that failed to revert is not asked again.
-                    case ROLLING_BACK -> state != InstanceState.FAILED || progress.step() < record.step();
-                };
+        boolean asked = switch (record.phase()) {
+            case QUEUED, PENDING, COMMITTED, ABORTED, ROLLED_BACK -> false;
+            case CAN_COMMIT -> state == InstanceState.OFFERED;
+            case PRE_COMMIT -> state == InstanceState.ACCEPTED;
+            // A canary that abstained is asked again in each step, because it may have been repaired.
+            case STAGE ->
+                (state == InstanceState.OFFERED
+                                || state == InstanceState.ACCEPTED
+                                || (progress.abstains() && progress.step() < record.step()))
+                        && inCohort(record, instance, progress);
+            case DO_COMMIT -> state != InstanceState.APPLIED && state != InstanceState.FAILED;
+            case ABORTING -> state != InstanceState.FAILED;
+            // A target that failed earlier is asked to revert. One that failed to revert is not asked again.
+            case ROLLING_BACK -> state != InstanceState.FAILED || progress.step() < record.step();
+        };
         return asked ? of(record.phase()) : Optional.empty();
     }
 

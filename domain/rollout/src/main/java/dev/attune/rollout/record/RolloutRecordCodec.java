@@ -259,12 +259,11 @@ public final class RolloutRecordCodec {
 
         @Override
         public Encoder progressive(Strategy.Progressive progressive) {
-            int kind =
-                    switch (progressive.undecided()) {
-                        case PAUSE -> PROGRESSIVE;
-                        case UNDO -> PROGRESSIVE_OR_BACK;
-                        case PROCEED -> PROGRESSIVE_OF_WRITE;
-                    };
+            int kind = switch (progressive.undecided()) {
+                case PAUSE -> PROGRESSIVE;
+                case UNDO -> PROGRESSIVE_OR_BACK;
+                case PROCEED -> PROGRESSIVE_OF_WRITE;
+            };
             out.byteValue(kind).varint(progressive.stages().size());
             for (Stage each : progressive.stages())
                 out.varint(each.count())

@@ -124,8 +124,10 @@ public record FleetTally(Map<String, Integer> agreed, List<Response> others, int
     /** Names the instances that abstained, with the cause that the first one gave. */
     public Optional<String> describeAbstentions() {
         if (others.isEmpty()) return Optional.empty();
-        return select(State.ABSTAINED::equals).findFirst().flatMap(first -> join(select(State.ABSTAINED::equals))
-                .map(names -> "no vote from " + names + " (" + first.reason() + ")"));
+        return select(State.ABSTAINED::equals)
+                .findFirst()
+                .flatMap(first -> join(select(State.ABSTAINED::equals))
+                        .map(names -> "no vote from " + names + " (" + first.reason() + ")"));
     }
 
     private Stream<Response> select(Predicate<State> wanted) {

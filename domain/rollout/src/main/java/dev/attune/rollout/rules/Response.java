@@ -40,17 +40,16 @@ public record Response(String application, String instance, State state, String 
 
     /** Returns the response that a rollout has stored for a target. */
     static Response of(RolloutRecord record, InstanceRef instance, InstanceProgress progress) {
-        State state =
-                switch (progress.state()) {
-                    case REJECTED -> State.REJECTED;
-                    case FAILED -> State.FAILED;
-                    case LOST -> State.SILENT;
-                    case RESTART_PENDING, RESTARTING -> State.RESTART_NEEDED;
-                    case OFFERED, ACCEPTED, PREPARED, APPLIED, REVERTED -> {
-                        if (PhaseDirectives.of(record, instance, progress).isPresent()) yield State.AWAITED;
-                        yield progress.abstains() || progress.isNonVoter() ? State.ABSTAINED : State.AGREED;
-                    }
-                };
+        State state = switch (progress.state()) {
+            case REJECTED -> State.REJECTED;
+            case FAILED -> State.FAILED;
+            case LOST -> State.SILENT;
+            case RESTART_PENDING, RESTARTING -> State.RESTART_NEEDED;
+            case OFFERED, ACCEPTED, PREPARED, APPLIED, REVERTED -> {
+                if (PhaseDirectives.of(record, instance, progress).isPresent()) yield State.AWAITED;
+                yield progress.abstains() || progress.isNonVoter() ? State.ABSTAINED : State.AGREED;
+            }
+        };
         return new Response(
                 instance.application(),
                 instance.toString(),
@@ -82,13 +81,12 @@ public record Response(String application, String instance, State state, String 
     public Response with(Answer answer) {
         Optional<String> abstention = answer.findAbstention();
         if (abstention.isPresent()) return with(State.ABSTAINED, abstention.get());
-        State next =
-                switch (answer.kind()) {
-                    case REJECTED -> State.REJECTED;
-                    case FAILED -> State.FAILED;
-                    case RESTART_NEEDED -> State.RESTART_NEEDED;
-                    case ACCEPTED, PREPARED, APPLIED, REVERTED -> State.AGREED;
-                };
+        State next = switch (answer.kind()) {
+            case REJECTED -> State.REJECTED;
+            case FAILED -> State.FAILED;
+            case RESTART_NEEDED -> State.RESTART_NEEDED;
+            case ACCEPTED, PREPARED, APPLIED, REVERTED -> State.AGREED;
+        };
         return with(next, answer.reason());
     }
 }

@@ -84,17 +84,32 @@ public final class RolloutReasons {
     public static String describeGaps(Rollout rollout) {
         return Stream.of(
                         describeAbsent(FleetRules.listAbsentApplications(rollout)),
-                        describeFirst(rollout, LEFT_OUT, progress -> Optional.of(progress.reason())
-                                .filter(reason ->
-                                        progress.dropped() && progress.cause().isMissedRestart())),
-                        describeFirst(rollout, LEFT_OUT, progress -> Optional.of(progress.reason())
-                                .filter(reason -> progress.cause() == TargetCause.EXCUSED_NEWCOMER)),
-                        describeFirst(rollout, LEFT_OUT, progress -> Optional.of(progress.reason())
-                                .filter(reason -> progress.cause() == TargetCause.STUCK)),
-                        describeFirst(rollout, SKIPPED, progress -> Optional.of(
-                                        "this needs an application that has opted in, with a current SDK")
-                                .filter(cause ->
-                                        rollout.record().plan().restarts().scope() == RestartScope.ALL
+                        describeFirst(
+                                rollout,
+                                LEFT_OUT,
+                                progress -> Optional.of(progress.reason())
+                                        .filter(reason -> progress.dropped()
+                                                && progress.cause().isMissedRestart())),
+                        describeFirst(
+                                rollout,
+                                LEFT_OUT,
+                                progress -> Optional.of(progress.reason())
+                                        .filter(reason -> progress.cause() == TargetCause.EXCUSED_NEWCOMER)),
+                        describeFirst(
+                                rollout,
+                                LEFT_OUT,
+                                progress -> Optional.of(progress.reason())
+                                        .filter(reason -> progress.cause() == TargetCause.STUCK)),
+                        describeFirst(
+                                rollout,
+                                SKIPPED,
+                                progress -> Optional.of(
+                                                "this needs an application that has opted in, with a current SDK")
+                                        .filter(cause -> rollout.record()
+                                                                .plan()
+                                                                .restarts()
+                                                                .scope()
+                                                        == RestartScope.ALL
                                                 && progress.state() == InstanceState.APPLIED
                                                 && !progress.isNewcomer()
                                                 && !progress.restarted())),

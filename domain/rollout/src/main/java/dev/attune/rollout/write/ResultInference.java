@@ -54,7 +54,11 @@ public final class ResultInference {
     private record PriorVetoes(Directive directive, Set<String> reasons) {}
 
     /** @param answer null until the instance has responded */
-    private record Question(Directive directive, ReleaseEffect effect, long write, @Nullable Answer answer) {}
+    private record Question(
+            Directive directive,
+            ReleaseEffect effect,
+            long write,
+            @Nullable Answer answer) {}
 
     /**
      * @param status returns what the instance has last reported of its files

@@ -383,8 +383,9 @@ final class AgentTest {
         record(RolloutRecord.created(7, Samples.plan(published), Phase.PENDING, 6));
         phase(Phase.DO_COMMIT);
 
-        assertThat(agent.writes(7)).singleElement().matches(write -> write.next()
-                .dropped());
+        assertThat(agent.writes(7))
+                .singleElement()
+                .matches(write -> write.next().dropped());
     }
 
     @Test
@@ -428,8 +429,9 @@ final class AgentTest {
         Bytes stored = RolloutRecordCodec.encode(new InstanceProgress(back.state(), "", back.step(), 5, true));
         changed(new Event(new KeyValue(RolloutKeys.instance("prod", 7, ONE), stored, 1, ++revision, 1, 0), null));
 
-        assertThat(agent.writes(6)).singleElement().matches(write -> write.next()
-                .dropped());
+        assertThat(agent.writes(6))
+                .singleElement()
+                .matches(write -> write.next().dropped());
     }
 
     @Test

@@ -118,8 +118,9 @@ final class RolloutControlTest {
 
     private static void refused(Scene scene, RolloutControl.Kind kind) {
         assertThatThrownBy(() -> Coordinator.command(scene.rollout(), new RolloutControl(kind, "bob", ""), 2_000))
-                .isInstanceOfSatisfying(AttuneException.class, refusal -> assertThat(refusal.code())
-                        .isEqualTo(ErrorCode.FAILED_PRECONDITION));
+                .isInstanceOfSatisfying(
+                        AttuneException.class,
+                        refusal -> assertThat(refusal.code()).isEqualTo(ErrorCode.FAILED_PRECONDITION));
     }
 
     @Test

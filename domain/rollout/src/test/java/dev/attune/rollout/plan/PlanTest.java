@@ -77,11 +77,14 @@ final class PlanTest {
         assertThatIllegalArgumentException().isThrownBy(() -> new Deadlines(1, 1, 1, Deadlines.MILLIS_MAX + 1));
         assertThatIllegalArgumentException().isThrownBy(() -> new Stage(1, 1, 0, false));
         assertThatIllegalArgumentException().isThrownBy(() -> new Stage(0, 0, 0, false));
-        assertThatIllegalArgumentException().isThrownBy(() -> Samples.immediate()
-                .withFiles(List.of(
-                        FILE,
-                        new FileMove(
-                                new Coordinate(FILE.file().environment(), "orders", "default", "other.yaml"), 2, 2))));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Samples.immediate()
+                        .withFiles(List.of(
+                                FILE,
+                                new FileMove(
+                                        new Coordinate(FILE.file().environment(), "orders", "default", "other.yaml"),
+                                        2,
+                                        2))));
         assertThatIllegalArgumentException().isThrownBy(() -> plan(List.of()));
         assertThatIllegalArgumentException().isThrownBy(() -> plan(List.of(FILE, FILE)));
         FileMove elsewhere = new FileMove(new Coordinate("staging", "orders", "default", "a.yaml"), 1, 2);

@@ -47,8 +47,9 @@ final class RolloutKeysTest {
                 "rollouts/prod/record/1",
                 "rollout/prod/other/1",
                 "file/prod/orders/active/default/a.yaml");
-        assertThat(others).allSatisfy(path -> assertThat(RolloutKeys.parse(SystemKeys.of(path)))
-                .isEmpty());
+        assertThat(others)
+                .allSatisfy(path ->
+                        assertThat(RolloutKeys.parse(SystemKeys.of(path))).isEmpty());
         assertThat(RolloutKeys.parse(Bytes.utf8("rollout/prod/record/1")))
                 .as("a user's key")
                 .isEmpty();

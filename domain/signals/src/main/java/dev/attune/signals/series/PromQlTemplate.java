@@ -63,8 +63,10 @@ public record PromQlTemplate(String text) {
 
     /** Returns whether the query contains the placeholder with this name. */
     public boolean uses(String name) {
-        return PLACEHOLDER.matcher(text).results().anyMatch(found -> found.group(1)
-                .equals(name));
+        return PLACEHOLDER
+                .matcher(text)
+                .results()
+                .anyMatch(found -> found.group(1).equals(name));
     }
 
     /** Returns whether the query refers to the groups of a rollout, which only a guard has. */

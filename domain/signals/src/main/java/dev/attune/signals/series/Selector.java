@@ -131,12 +131,11 @@ public record Selector(String metric, List<Matcher> matchers, LabelTest test) {
 
     boolean acceptsInstance(String instance, ComparisonSide cohort) {
         for (Matcher matcher : matchers) {
-            boolean accepted =
-                    switch (matcher.label()) {
-                        case "instance" -> matcher.accepts(instance);
-                        case "cohort" -> matcher.value().equals("all") || matcher.accepts(cohort.label());
-                        default -> true;
-                    };
+            boolean accepted = switch (matcher.label()) {
+                case "instance" -> matcher.accepts(instance);
+                case "cohort" -> matcher.value().equals("all") || matcher.accepts(cohort.label());
+                default -> true;
+            };
             if (!accepted) return false;
         }
         return true;

@@ -81,8 +81,7 @@ class LogTemplatesTest {
 
     @Test
     void stackTraces_areKnownByClassAndFramesWithoutLineNumbers() {
-        String trace =
-                """
+        String trace = """
                 request failed
                 java.lang.IllegalStateException: order 17 is closed
                 \tat shop.Orders.close(Orders.java:41)
@@ -121,8 +120,9 @@ class LogTemplatesTest {
                     .add(templates.add(line, NOW).id());
         }
 
-        assertThat(found.values()).as("seed %d", seed).allSatisfy(ids -> assertThat(ids)
-                .hasSize(1));
+        assertThat(found.values())
+                .as("seed %d", seed)
+                .allSatisfy(ids -> assertThat(ids).hasSize(1));
         assertThat(templates.all()).hasSize(formats.length);
     }
 

@@ -143,13 +143,12 @@ public record ThresholdController(
         if (!seen.known()) return new Result(state, Proposal.none(current, "the condition is not known"));
         long observed = state.observedMillis() + (state.phase() == Phase.OK ? 0 : seen.elapsedMillis());
         State now = new State(state.phase(), state.sinceMillis(), observed, state.step(), state.before());
-        Result result =
-                switch (state.phase()) {
-                    case OK -> ok(now, current, seen);
-                    case PENDING -> pending(now, current, seen);
-                    case FIRING -> firing(now, current, seen);
-                    case CLEARING -> clearing(now, current, seen);
-                };
+        Result result = switch (state.phase()) {
+            case OK -> ok(now, current, seen);
+            case PENDING -> pending(now, current, seen);
+            case FIRING -> firing(now, current, seen);
+            case CLEARING -> clearing(now, current, seen);
+        };
         Proposal wanted = result.proposal();
         TreeMap<String, Double> evidence = new TreeMap<>(Map.of(PHASE_SECONDS, observed / 1_000.0));
         return new Result(result.state(), new Proposal(wanted.to(), wanted.change(), false, wanted.reason(), evidence));

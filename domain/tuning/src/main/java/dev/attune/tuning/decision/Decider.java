@@ -246,18 +246,17 @@ public record Decider(
     }
 
     private Proposal fallback(Tick tick, Memory now) {
-        Setting to =
-                switch (onMissing.action()) {
-                    case HOLD -> tick.current();
-                    case FALLBACK -> onMissing.fallback();
-                    case LAST_GOOD -> tick.lastGood();
-                    case DECLARED -> {
-                        double home = Math.min(
-                                tick.value(Tick.FALLBACK),
-                                Math.min(tick.ceiling(), guards.limits().high()));
-                        yield home > tick.current().number() ? Setting.of(home) : tick.current();
-                    }
-                };
+        Setting to = switch (onMissing.action()) {
+            case HOLD -> tick.current();
+            case FALLBACK -> onMissing.fallback();
+            case LAST_GOOD -> tick.lastGood();
+            case DECLARED -> {
+                double home = Math.min(
+                        tick.value(Tick.FALLBACK),
+                        Math.min(tick.ceiling(), guards.limits().high()));
+                yield home > tick.current().number() ? Setting.of(home) : tick.current();
+            }
+        };
         long missingFor = tick.nowMillis() - Math.min(tick.nowMillis(), now.missingSinceMillis());
         if (to.text().isEmpty() || to.sameAs(tick.current()) || missingFor < onMissing.afterMillis())
             return none(tick, "signals are missing");

@@ -138,15 +138,14 @@ final class Fields {
         String text = text(node);
         int digits = 0;
         while (digits < text.length() && Character.isDigit(text.charAt(digits))) digits++;
-        long unit =
-                switch (text.substring(digits)) {
-                    case "ms" -> 1L;
-                    case "s" -> 1_000L;
-                    case "m" -> 60_000L;
-                    case "h" -> 3_600_000L;
-                    case "d" -> 86_400_000L;
-                    default -> 0L;
-                };
+        long unit = switch (text.substring(digits)) {
+            case "ms" -> 1L;
+            case "s" -> 1_000L;
+            case "m" -> 60_000L;
+            case "h" -> 3_600_000L;
+            case "d" -> 86_400_000L;
+            default -> 0L;
+        };
         if (unit == 0 || digits == 0 || digits > 6)
             throw error(node, name + ": " + text + " (expected: a duration such as 30s, 2m, 1h, 1d)");
         return Long.parseLong(text.substring(0, digits)) * unit;

@@ -155,15 +155,12 @@ public final class PolicyReader {
         meta.end();
         Fields spec =
                 kind.equals("TuningPolicy") ? PresetExpander.expand(fields.map("spec"), steps) : fields.map("spec");
-        Policy policy =
-                switch (kind) {
-                    case "TuningPolicy" ->
-                        tuning(metadata, spec, fields.map("spec").has("preset"));
-                    case "RolloutPolicy" -> rollout(metadata, spec);
-                    default ->
-                        throw Fields.error(
-                                fields.need("kind"), "kind: " + kind + " (expected: TuningPolicy or RolloutPolicy)");
-                };
+        Policy policy = switch (kind) {
+            case "TuningPolicy" -> tuning(metadata, spec, fields.map("spec").has("preset"));
+            case "RolloutPolicy" -> rollout(metadata, spec);
+            default ->
+                throw Fields.error(fields.need("kind"), "kind: " + kind + " (expected: TuningPolicy or RolloutPolicy)");
+        };
         spec.end();
         fields.end();
         return policy;

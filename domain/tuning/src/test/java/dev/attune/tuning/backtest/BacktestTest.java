@@ -20,9 +20,8 @@ import org.junit.jupiter.api.Test;
 class BacktestTest {
     private static final long START = 1_700_000_000_000L;
     private static final long STEP = 10_000;
-    private static final TuningPolicy POLICY = (TuningPolicy) new PolicyReader(new Language())
-            .read(
-                    """
+    private static final TuningPolicy POLICY =
+            (TuningPolicy) new PolicyReader(new Language()).read("""
                     kind: TuningPolicy
                     metadata: {name: level, app: orders}
                     spec:
@@ -30,8 +29,7 @@ class BacktestTest {
                       steps: {clear: 'avg(errors, 30s) < 5', when: 'avg(errors, 30s) > 50', for: 30s, set: WARN}
                       return: {for: 1m, to: previous}
                       limits: {tick: 10s, cooldown: 30s}
-                    """)
-            .get(0);
+                    """).get(0);
 
     private final SignalStore store = new SignalStore("orders", SignalLimits.DEFAULT);
 

@@ -279,13 +279,12 @@ public record Scenario(
     }
 
     private static Scenario backlog(Noise random, long seed, Kind kind) {
-        String direction =
-                switch (kind) {
-                    case BACKLOG_WITHOUT_DIRECTION -> "}";
-                    case BACKLOG_WITH_THROUGHPUT, BACKLOG_STUCK_WITH_THROUGHPUT ->
-                        ", helps: higher, throughput: 'rate(consumed_total, 20s)'}";
-                    default -> ", helps: higher}";
-                };
+        String direction = switch (kind) {
+            case BACKLOG_WITHOUT_DIRECTION -> "}";
+            case BACKLOG_WITH_THROUGHPUT, BACKLOG_STUCK_WITH_THROUGHPUT ->
+                ", helps: higher, throughput: 'rate(consumed_total, 20s)'}";
+            default -> ", helps: higher}";
+        };
         int workers = (int) between(random, 2, 10);
         double perWorker = between(random, 2, 20);
         double capacity = workers * perWorker;

@@ -94,8 +94,9 @@ class TuningScenariosTest {
             }
 
             assertThat(1 - accepted / sent).as("seed %d: %s", seed, changes).isLessThan(0.05);
-            assertThat(changes).as("a probe undoes no step").noneMatch(each -> each.evidence()
-                    .containsKey(GoalStep.UNDOES));
+            assertThat(changes)
+                    .as("a probe undoes no step")
+                    .noneMatch(each -> each.evidence().containsKey(GoalStep.UNDOES));
         }
     }
 

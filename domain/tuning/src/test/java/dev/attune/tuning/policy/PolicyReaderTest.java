@@ -24,8 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PolicyReaderTest {
     private static final PolicyReader READER = new PolicyReader(new Language());
-    private static final String QUEUE =
-            """
+    private static final String QUEUE = """
             apiVersion: attune/v1
             kind: TuningPolicy
             metadata: {name: orders-queue, namespace: shop, app: orders, owner: team-orders}
@@ -47,8 +46,7 @@ class PolicyReaderTest {
               limits: {tick: 30s, maxStep: 25%, perHour: 6, cooldown: 2m, onMissing: hold}
               freeze: [{cron: "0 9 * * FRI", for: 3h, tz: Europe/Berlin, why: sale}]
             """;
-    private static final String LEVEL =
-            """
+    private static final String LEVEL = """
             kind: TuningPolicy
             metadata: {name: quiet, app: orders}
             spec:
@@ -107,10 +105,7 @@ class PolicyReaderTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             mode: approve | mode: shadow | mode: shadow | mode: recommend | false
             mode: approve | holdout: 1m | holdout | strategy: progressive | true
             mode: approve | holdout: 0s | holdout | strategy: progressive | false
@@ -160,8 +155,7 @@ class PolicyReaderTest {
 
     @Test
     void storedHillClimbing_isReadWithItsKeys_butCannotRun() {
-        String text =
-                """
+        String text = """
                 kind: TuningPolicy
                 metadata: {name: pool, app: orders}
                 spec:
@@ -202,8 +196,7 @@ class PolicyReaderTest {
 
     @Test
     void stepsBySize_areReadInOrder() {
-        TuningPolicy policy = (TuningPolicy) READER.read(
-                        """
+        TuningPolicy policy = (TuningPolicy) READER.read("""
                         kind: TuningPolicy
                         metadata: {name: pool, app: orders}
                         spec:
@@ -216,8 +209,7 @@ class PolicyReaderTest {
                               - {size: 0.5, change: -30%}
                               - {size: 1, set: 8}
                           return: {for: 10m, by: 10%, every: 5m}
-                        """)
-                .get(0);
+                        """).get(0);
 
         Method.ByThreshold method = (Method.ByThreshold) policy.method();
         assertThat(method.controller().steps()).hasSize(3);
@@ -270,9 +262,7 @@ class PolicyReaderTest {
 
     @Test
     void whereAndHowAKeyIsChanged_isRead() {
-        String text = QUEUE.replace(
-                "  envelope: [32, 1024]\n",
-                """
+        String text = QUEUE.replace("  envelope: [32, 1024]\n", """
                   file: pools.toml
                   range: {min: 8, max: 4096, step: 8, scale: log, relief: down}
                   priority: 7

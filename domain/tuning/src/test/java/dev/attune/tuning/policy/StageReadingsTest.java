@@ -35,9 +35,8 @@ class StageReadingsTest {
     private static final StageReadings.Change AT_ONCE = new StageReadings.Change(CHANGED, CHANGED);
     private static final List<String> INSTANCES = List.of("c1", "c2", "c3", "b1", "b2", "b3", "x1");
     private static final Facts FACTS = Facts.changedAt(CHANGED);
-    private static final TuningPolicy POLICY = (TuningPolicy) new PolicyReader(new Language())
-            .read(
-                    """
+    private static final TuningPolicy POLICY =
+            (TuningPolicy) new PolicyReader(new Language()).read("""
                     kind: TuningPolicy
                     metadata: {name: guards, app: orders}
                     spec:
@@ -47,8 +46,7 @@ class StageReadingsTest {
                       guards:
                         - {name: p95, expr: 'quantile(0.95, latency, 30s)', margin: 5%, critical: true}
                         - {name: errors, counts: [failed_total, http_total], margin: 50%, critical: true}
-                    """)
-            .get(0);
+                    """).get(0);
 
     @Test
     @DisplayName("A harmless change passes; 25 % more latency, or 2 % errors, are found from the samples alone")

@@ -10,8 +10,7 @@ import java.util.Locale;
 /** Shows one file as the clients of each compatibility API read it. */
 final class ProtocolStory {
     private static final String FILE = "flags.json";
-    private static final String FLAGS =
-            """
+    private static final String FLAGS = """
             {"flags": {"sale": {"state": "ENABLED", "defaultVariant": "on", "variants": {"on": true}}}}
             """;
 
@@ -46,8 +45,9 @@ final class ProtocolStory {
     private void check(String name, String api, String path, String body, String expected) throws InterruptedException {
         String address = world.ports().address(api);
         String method = body.isEmpty() ? "GET" : "POST";
-        shell.await("the file in the " + name + " API", () -> DemoApi.fetch(address, method, path, body)
-                .contains(expected));
+        shell.await(
+                "the file in the " + name + " API",
+                () -> DemoApi.fetch(address, method, path, body).contains(expected));
         transcript.printOutput(String.format(Locale.ROOT, "✓ %-20s %-4s %s%s", name, method, address, path));
     }
 

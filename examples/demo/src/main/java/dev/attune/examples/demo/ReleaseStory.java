@@ -60,8 +60,9 @@ final class ReleaseStory {
         shell.runExpecting(EXIT_FAILED, "set", DemoWorld.ADDRESS, DISCOUNT, "900")
                 .require("Refused");
         for (ServiceInstance each : world.instances())
-            shell.await(each.id() + " to have run only releases 1 and 2", () -> each.releases()
-                    .equals(List.of(1L, 2L)));
+            shell.await(
+                    each.id() + " to have run only releases 1 and 2",
+                    () -> each.releases().equals(List.of(1L, 2L)));
     }
 
     private void showCanary() throws IOException, InterruptedException {
@@ -136,7 +137,8 @@ final class ReleaseStory {
     private void awaitResponse(String method, String path, String expected) throws InterruptedException {
         for (ServiceInstance each : world.instances())
             shell.await(
-                    expected + " from " + each.id(), () -> DemoApi.fetch("127.0.0.1:" + each.port(), method, path, "")
+                    expected + " from " + each.id(),
+                    () -> DemoApi.fetch("127.0.0.1:" + each.port(), method, path, "")
                             .contains(expected));
     }
 }

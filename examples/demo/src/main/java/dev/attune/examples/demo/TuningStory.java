@@ -6,8 +6,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Shows a policy that grows a thread pool when the load rises. */
 final class TuningStory {
-    private static final String POLICY =
-            """
+    private static final String POLICY = """
             kind: TuningPolicy
             metadata: {name: pool, app: orders}
             spec: {preset: executor, mode: auto, envelope: [4, 32]}

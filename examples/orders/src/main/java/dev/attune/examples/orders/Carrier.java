@@ -20,6 +20,9 @@ import org.springframework.validation.annotation.Validated;
 @ConfigurationProperties("carrier")
 record Carrier(
         @DefaultValue("40ms") Duration answersIn,
+
         @DefaultValue("0") @DecimalMin("0") @DecimalMax("10") double checking,
+
         @DefaultValue("0.001") @DecimalMin("0") @DecimalMax("1") double failing,
+
         @DefaultValue("standard") @NotBlank String tariff) {}

@@ -59,14 +59,13 @@ record OtlpResourceMapper(Principal caller, String environment) {
     }
 
     private static Optional<String> text(AnyValue value) {
-        String text =
-                switch (value.getValueCase()) {
-                    case STRING_VALUE -> value.getStringValue();
-                    case BOOL_VALUE -> Boolean.toString(value.getBoolValue());
-                    case INT_VALUE -> Long.toString(value.getIntValue());
-                    case DOUBLE_VALUE -> String.format(Locale.ROOT, "%s", value.getDoubleValue());
-                    default -> "";
-                };
+        String text = switch (value.getValueCase()) {
+            case STRING_VALUE -> value.getStringValue();
+            case BOOL_VALUE -> Boolean.toString(value.getBoolValue());
+            case INT_VALUE -> Long.toString(value.getIntValue());
+            case DOUBLE_VALUE -> String.format(Locale.ROOT, "%s", value.getDoubleValue());
+            default -> "";
+        };
         if (text.isEmpty()) return Optional.empty();
         return Optional.of(text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) : text);
     }

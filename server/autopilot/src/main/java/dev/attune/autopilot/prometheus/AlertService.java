@@ -51,8 +51,9 @@ public final class AlertService {
     }
 
     CompletableFuture<FiringAlerts> read(SignalScope scope) {
-        return keyspace.async().one(key(scope), ReadLevel.LINEARIZABLE).thenApply(stored -> decode(stored)
-                .withoutExpired(clock.millis()));
+        return keyspace.async()
+                .one(key(scope), ReadLevel.LINEARIZABLE)
+                .thenApply(stored -> decode(stored).withoutExpired(clock.millis()));
     }
 
     private static FiringAlerts decode(Optional<KeyValue> stored) {

@@ -75,8 +75,10 @@ final class MetricReducer {
         long period = nowMillis * LOOKUPS_PER_STEP / steps.millis();
         if (period != lookupPeriod || storedNames.size() > LeaderSignalStore.APPLICATIONS_MAX) storedNames.clear();
         lookupPeriod = period;
-        return storedNames.computeIfAbsent(scope, absent -> leader.listStoredMetrics(scope)
-                .handle((names, failure) -> name -> failure != null || names.contains(name)));
+        return storedNames.computeIfAbsent(
+                scope,
+                absent -> leader.listStoredMetrics(scope)
+                        .handle((names, failure) -> name -> failure != null || names.contains(name)));
     }
 
     private static void split(

@@ -341,8 +341,10 @@ public final class SignalNode {
 
     private CompletableFuture<Bytes> queryHere(Bytes query) {
         Executor workers = dependencies.workers();
-        return holdQuery(query, () -> CompletableFuture.completedFuture(query)
-                .thenComposeAsync(asked -> answers.respond(asked, workers), workers));
+        return holdQuery(
+                query,
+                () -> CompletableFuture.completedFuture(query)
+                        .thenComposeAsync(asked -> answers.respond(asked, workers), workers));
     }
 
     private CompletableFuture<Bytes> holdQuery(Bytes query, Supplier<CompletableFuture<Bytes>> work) {

@@ -83,16 +83,15 @@ final class SignalQueryHandler {
     }
 
     private Bytes respond(SignalScope scope, JsonNode asked) {
-        Object answer =
-                switch (asked.path("ask").asText()) {
-                    case "list" -> list(scope);
-                    case "query" -> query(scope, asked);
-                    case "templates" -> templates(scope, asked.path("level").asText(""));
-                    case "sources" -> sources(scope);
-                    case "deployed" -> deployed(scope, asked.path("version").asText());
-                    case "deployments" -> deployments(scope);
-                    default -> other(scope, asked);
-                };
+        Object answer = switch (asked.path("ask").asText()) {
+            case "list" -> list(scope);
+            case "query" -> query(scope, asked);
+            case "templates" -> templates(scope, asked.path("level").asText(""));
+            case "sources" -> sources(scope);
+            case "deployed" -> deployed(scope, asked.path("version").asText());
+            case "deployments" -> deployments(scope);
+            default -> other(scope, asked);
+        };
         return Json.write(answer);
     }
 

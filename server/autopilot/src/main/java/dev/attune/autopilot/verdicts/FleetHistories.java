@@ -32,9 +32,11 @@ final class FleetHistories {
     /** Returns the history from before the first stage, whichever stage is being analyzed. */
     TrafficHistory read(SignalScope scope, StageAnalysis stage) {
         Change first = new Change(begunMillis, begunMillis, stage.change().calmMillis());
-        return histories.computeIfAbsent(scope, absent -> new StageAnalysis(
-                        stage.store(), stage.fleet(), first, stage.disturbances(), stage.nowMillis())
-                .readFleetHistory());
+        return histories.computeIfAbsent(
+                scope,
+                absent -> new StageAnalysis(
+                                stage.store(), stage.fleet(), first, stage.disturbances(), stage.nowMillis())
+                        .readFleetHistory());
     }
 
     /** Returns what some canaries report about themselves, compared with the time before the first stage. */

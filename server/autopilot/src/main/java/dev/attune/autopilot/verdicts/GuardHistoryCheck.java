@@ -120,9 +120,10 @@ public final class GuardHistoryCheck implements GuardCheck {
             int known = each instanceof GuardSpec.Level level ? countPointsBefore(view, level, disturbances) : 0;
             // An expression can have values without one of its metrics, as with absent() or ratio().
             if (known >= POINTS_MIN) continue;
-            GuardMetrics.findProblem(each, sent).ifPresent(problem -> unknown.addObject()
-                    .put("guard", each.guard().name())
-                    .put("problem", problem));
+            GuardMetrics.findProblem(each, sent)
+                    .ifPresent(problem -> unknown.addObject()
+                            .put("guard", each.guard().name())
+                            .put("problem", problem));
             if (!(each instanceof GuardSpec.Level)) continue;
             Steps steps = view.store().steps();
             long point = StageAnalysis.pointMillis(each, steps);

@@ -204,13 +204,11 @@ final class StageWatch {
         String reason = judgement == Judgement.UNDECIDED && !isUnevaluated
                 ? worst.verdict().name().toLowerCase(Locale.ROOT) + ": " + mentionProbes(worst.reason())
                 : worst.reason();
-        VerdictRecord verdict =
-                switch (judgement == Judgement.UNDECIDED ? review.concern() : Concern.NONE) {
-                    case NONE -> new VerdictRecord(record.step(), judgement, score(worst), reason);
-                    case HELD, VANISHING ->
-                        new VerdictRecord(record.step(), Judgement.HELD, score(worst), worst.reason());
-                    case DOUBTFUL -> new VerdictRecord(record.step(), Judgement.DOUBTFUL, score(worst), worst.reason());
-                };
+        VerdictRecord verdict = switch (judgement == Judgement.UNDECIDED ? review.concern() : Concern.NONE) {
+            case NONE -> new VerdictRecord(record.step(), judgement, score(worst), reason);
+            case HELD, VANISHING -> new VerdictRecord(record.step(), Judgement.HELD, score(worst), worst.reason());
+            case DOUBTFUL -> new VerdictRecord(record.step(), Judgement.DOUBTFUL, score(worst), worst.reason());
+        };
         return new Finding(verdict, evidence(record, judgement, reason, shown, nowMillis));
     }
 

@@ -23,10 +23,7 @@ final class TargetMatcherTest {
      * ?AMBIGUOUS} or {@code !UNMATCHED}.
      */
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             address and job | prod/a x 10.0.0.1 proxy | job=a instance=10.0.0.1:80 | x=10.0.0.1:80
             address and connection | prod/a x 10.0.0.1 10.0.0.1 | job=pods instance=10.0.0.1:80 | x=10.0.0.1:80
             connection and label | prod/a x 10.9.9.9 127.0.0.1 | app=A instance=localhost:80 | x=localhost:80

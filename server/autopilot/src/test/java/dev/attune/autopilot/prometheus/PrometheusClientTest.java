@@ -96,10 +96,7 @@ final class PrometheusClientTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             []                                          | no series
             [{"value":[1,"1"]},{"value":[1,"2"]}]       | 2 series
             [{"value":[1,"NaN"]}]                       | NaN

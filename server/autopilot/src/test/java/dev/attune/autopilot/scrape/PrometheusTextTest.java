@@ -15,8 +15,7 @@ final class PrometheusTextTest {
 
     @Test
     void textFormat_isRead() {
-        List<Measurement> page = read(
-                """
+        List<Measurement> page = read("""
                 # HELP http_requests_total Requests
                 # TYPE http_requests_total counter
                 http_requests_total{method="post",path="a\\"b\\\\c\\nd",instance="x"} 1027 1395066363000
@@ -39,8 +38,7 @@ final class PrometheusTextTest {
 
     @Test
     void histogram_isOneSpread() {
-        List<Measurement> page = read(
-                """
+        List<Measurement> page = read("""
                 # TYPE h_seconds histogram
                 h_seconds_bucket{le="1",u="a"} 2
                 h_seconds_bucket{le="4",u="a"} 5
@@ -61,8 +59,7 @@ final class PrometheusTextTest {
 
     @Test
     void openMetrics_isRead() {
-        List<Measurement> page = read(
-                """
+        List<Measurement> page = read("""
                 # TYPE foo counter
                 foo_total{a="b"} 17.0 1520879607.789 # {id="x"} 1.0
                 foo_created{a="b"} 1520430000.123

@@ -7,8 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class GuardsTest {
-    private static final String TEXT =
-            """
+    private static final String TEXT = """
             guards:
               - {name: failures, counts: [failed_total, requests_total]}
               - {name: queue, expr: 'avg(queue, 30s)', critical: true}

@@ -57,18 +57,30 @@ final class ApolloConfigRoutes implements Routes {
         table.add(Route.getAsync("/services/config", Permission.PUBLIC, "services", this::services));
         // Apollo has deprecated this route and always responds with an empty list.
         table.add(Route.getAsync(
-                "/services/meta", Permission.PUBLIC, "metaServices", request -> Reply.json(200, List.of())
-                        .now()));
+                "/services/meta",
+                Permission.PUBLIC,
+                "metaServices",
+                request -> Reply.json(200, List.of()).now()));
         table.add(namespaceRoute("/configs", "configs", this::configs)
                 .query("releaseKey", "what the client has")
                 .query("messages", "what it was notified of"));
-        table.add(namespaceRoute("/configfiles", "properties", request -> read(request, 0)
-                .thenApply(served ->
-                        shared("properties", served, () -> text(PropertiesText.of(served.configurations()))))));
-        table.add(namespaceRoute("/configfiles/json", "json", request -> read(request, 0)
-                .thenApply(served -> shared("json", served, () -> Reply.json(200, json(served.configurations()))))));
-        table.add(namespaceRoute("/configfiles/raw", "raw", request -> read(request, 0)
-                .thenApply(served -> shared("raw", served, () -> raw(request.path("namespace"), served)))));
+        table.add(namespaceRoute(
+                "/configfiles",
+                "properties",
+                request -> read(request, 0)
+                        .thenApply(served ->
+                                shared("properties", served, () -> text(PropertiesText.of(served.configurations()))))));
+        table.add(namespaceRoute(
+                "/configfiles/json",
+                "json",
+                request -> read(request, 0)
+                        .thenApply(served ->
+                                shared("json", served, () -> Reply.json(200, json(served.configurations()))))));
+        table.add(namespaceRoute(
+                "/configfiles/raw",
+                "raw",
+                request -> read(request, 0)
+                        .thenApply(served -> shared("raw", served, () -> raw(request.path("namespace"), served)))));
         table.add(Route.getAsync("/notifications/v2", Permission.KNOWN, "notifications", this::notifications)
                 .query("appId", "application")
                 .query("cluster", "cluster")
@@ -103,8 +115,9 @@ final class ApolloConfigRoutes implements Routes {
                 environment,
                 new ApolloCaller.Place(application, cluster),
                 request.query("dataCenter").orElse(""),
-                request.query("ip").filter(ip -> !ip.isEmpty()).orElseGet(() -> ClientIdentity.of(request)
-                        .address()),
+                request.query("ip")
+                        .filter(ip -> !ip.isEmpty())
+                        .orElseGet(() -> ClientIdentity.of(request).address()),
                 request.query("label").orElse(""));
     }
 
@@ -116,13 +129,14 @@ final class ApolloConfigRoutes implements Routes {
             Namespaces.Served served = found.orElseThrow(() -> new AttuneException(
                     ErrorCode.NOT_FOUND,
                     "No release of namespace " + namespace + ", or your token does not have the right to see it."));
-            served.updates().forEach((application, update) -> instances
-                    .recordRead(
-                            client.caller(),
-                            client.as(application),
-                            client.withoutLabel().as(application),
-                            request.address())
-                    .recordDelivery(update.files().get(0).file(), update));
+            served.updates()
+                    .forEach((application, update) -> instances
+                            .recordRead(
+                                    client.caller(),
+                                    client.as(application),
+                                    client.withoutLabel().as(application),
+                                    request.address())
+                            .recordDelivery(update.files().get(0).file(), update));
             return served;
         });
     }

@@ -391,8 +391,9 @@ final class ManagementRoutes implements Routes {
         ReleaseMessage message = new ReleaseMessage(
                 asked.path("releaseComment").asText(""),
                 asked.path("releaseTitle").asText(""),
-                request.query(OPERATOR).filter(each -> !each.isBlank()).orElseGet(() -> asked.path("releasedBy")
-                        .asText("")));
+                request.query(OPERATOR)
+                        .filter(each -> !each.isBlank())
+                        .orElseGet(() -> asked.path("releasedBy").asText("")));
         boolean emergency = asked.path("isEmergencyPublish").asBoolean();
         drafts.release(request.principal(), file, message.format(), emergency);
         FileView view = files.read(request.principal(), file, ReadLevel.LINEARIZABLE);

@@ -108,8 +108,10 @@ final class ConsulKvRoutes {
 
     private ChangeReplies.Indexed respond(KvQuery query, ConsulReader.Found found) {
         if (query.shape() != KvQuery.Shape.ENTRY || found.entries().size() != 1) return query.respond(found);
-        Reply reply = entryReplies.get(found.entries().get(0).identify(), List.of(), () -> query.respond(found)
-                .reply());
+        Reply reply = entryReplies.get(
+                found.entries().get(0).identify(),
+                List.of(),
+                () -> query.respond(found).reply());
         return new ChangeReplies.Indexed(reply, found.index());
     }
 
@@ -135,13 +137,12 @@ final class ConsulKvRoutes {
                 .filter(name -> request.query(name).isPresent())
                 .toList();
         if (modes.size() > 1) throw ConsulReplies.invalid("Conflicting flags: " + String.join(", ", modes));
-        TxnStep.Verb verb =
-                switch (String.join("", modes)) {
-                    case "cas" -> TxnStep.Verb.CAS;
-                    case "acquire" -> TxnStep.Verb.LOCK;
-                    case "release" -> TxnStep.Verb.UNLOCK;
-                    default -> TxnStep.Verb.SET;
-                };
+        TxnStep.Verb verb = switch (String.join("", modes)) {
+            case "cas" -> TxnStep.Verb.CAS;
+            case "acquire" -> TxnStep.Verb.LOCK;
+            case "release" -> TxnStep.Verb.UNLOCK;
+            default -> TxnStep.Verb.SET;
+        };
         TxnStep step = new TxnStep(
                 verb,
                 key(request),

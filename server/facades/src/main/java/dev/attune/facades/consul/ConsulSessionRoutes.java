@@ -82,12 +82,16 @@ final class ConsulSessionRoutes {
     }
 
     private CompletableFuture<Reply> list(Request request, Predicate<String> matchesNode) {
-        return query(request, KeyService.ALL_LEASES, level -> sessions.list(request.principal(), level)
-                .thenApply(all -> new Listing(
-                        all.sessions().stream()
-                                .filter(each -> matchesNode.test(each.settings().node()))
-                                .toList(),
-                        all.revision())));
+        return query(
+                request,
+                KeyService.ALL_LEASES,
+                level -> sessions.list(request.principal(), level)
+                        .thenApply(all -> new Listing(
+                                all.sessions().stream()
+                                        .filter(each ->
+                                                matchesNode.test(each.settings().node()))
+                                        .toList(),
+                                all.revision())));
     }
 
     /** Responds with the result of the read. A blocking query first waits until the selected leases have changed after its index. */
@@ -98,14 +102,16 @@ final class ConsulSessionRoutes {
         ReadLevel level = ConsulParameters.parseReadLevel(request);
         CompletableFuture<Long> waited = query.index() == 0
                 ? CompletableFuture.completedFuture(0L)
-                : keys.revision(caller).thenCompose(revision -> keys.lastLeaseChange(caller, lease, revision)
-                        .thenCompose(last -> last > query.index()
-                                ? CompletableFuture.completedFuture(last)
-                                : LongWaits.park(
-                                        request,
-                                        streams,
-                                        query.awaitChange(keys.watchLeaseDescriptions(caller, lease, revision + 1)),
-                                        0L)));
+                : keys.revision(caller)
+                        .thenCompose(revision -> keys.lastLeaseChange(caller, lease, revision)
+                                .thenCompose(last -> last > query.index()
+                                        ? CompletableFuture.completedFuture(last)
+                                        : LongWaits.park(
+                                                request,
+                                                streams,
+                                                query.awaitChange(
+                                                        keys.watchLeaseDescriptions(caller, lease, revision + 1)),
+                                                0L)));
         return waited.thenCompose(changed -> read.apply(level))
                 .thenCompose(found -> keys.lastLeaseChange(caller, lease, found.revision())
                         .thenApply(index -> status.addHeaders(request, toReply(found.sessions()), index)));

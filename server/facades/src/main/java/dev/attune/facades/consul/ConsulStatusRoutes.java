@@ -25,12 +25,16 @@ final class ConsulStatusRoutes {
     void mount(ConsulParameters table) {
         table.add(Route.getAsync("/v1/status/leader", Permission.PUBLIC, "consulLeader", request -> leader().now()));
         table.add(Route.getAsync("/v1/status/peers", Permission.READ_KEYS, "consulPeers", request -> peers().now()));
-        table.add(Route.getAsync("/v1/agent/self", Permission.READ_KEYS, "consulAgentSelf", request -> self(request)
-                .now()));
         table.add(Route.getAsync(
-                "/v1/catalog/datacenters", Permission.READ_KEYS, "consulDatacenters", request -> Reply.json(
-                                200, List.of(datacenter))
-                        .now()));
+                "/v1/agent/self",
+                Permission.READ_KEYS,
+                "consulAgentSelf",
+                request -> self(request).now()));
+        table.add(Route.getAsync(
+                "/v1/catalog/datacenters",
+                Permission.READ_KEYS,
+                "consulDatacenters",
+                request -> Reply.json(200, List.of(datacenter)).now()));
     }
 
     String nodeName() {

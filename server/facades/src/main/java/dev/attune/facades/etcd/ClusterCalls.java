@@ -100,22 +100,24 @@ final class ClusterCalls {
 
     private CompletableFuture<StatusResponse> status(Principal caller, StatusRequest request) {
         boolean hasLeader = ready.getAsBoolean();
-        return keys.revision(caller).thenApply(revision -> StatusResponse.newBuilder()
-                .setHeader(ResponseMapper.header(revision))
-                .setVersion(VERSION)
-                .setLeader(hasLeader ? ResponseMapper.FIXED_ID : 0)
-                .addAllErrors(hasLeader ? List.of() : List.of("etcdserver: no leader"))
-                .setRaftTerm(ResponseMapper.FIXED_ID)
-                .setRaftIndex(revision)
-                .setRaftAppliedIndex(revision)
-                .build());
+        return keys.revision(caller)
+                .thenApply(revision -> StatusResponse.newBuilder()
+                        .setHeader(ResponseMapper.header(revision))
+                        .setVersion(VERSION)
+                        .setLeader(hasLeader ? ResponseMapper.FIXED_ID : 0)
+                        .addAllErrors(hasLeader ? List.of() : List.of("etcdserver: no leader"))
+                        .setRaftTerm(ResponseMapper.FIXED_ID)
+                        .setRaftIndex(revision)
+                        .setRaftAppliedIndex(revision)
+                        .build());
     }
 
     private CompletableFuture<AlarmResponse> alarms(Principal caller, AlarmRequest request) {
         if (request.getAction() != AlarmRequest.AlarmAction.GET)
             throw RequestMapper.invalid("Attune does not raise or clear alarms through this API");
-        return keys.revision(caller).thenApply(revision -> AlarmResponse.newBuilder()
-                .setHeader(ResponseMapper.header(revision))
-                .build());
+        return keys.revision(caller)
+                .thenApply(revision -> AlarmResponse.newBuilder()
+                        .setHeader(ResponseMapper.header(revision))
+                        .build());
     }
 }

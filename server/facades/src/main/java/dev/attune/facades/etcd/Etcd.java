@@ -85,15 +85,22 @@ public final class Etcd implements ForeignProtocol {
                         methods));
         for (EtcdCall<?, ?> each : calls) each.asJson().forEach(table::add);
         for (EtcdStream each : streams) each.asJson(services.streams()).forEach(table::add);
-        table.add(Route.getAsync("/version", Permission.PUBLIC, "etcdVersion", request -> Reply.json(
-                                200,
-                                Json.object()
-                                        .put("etcdserver", ClusterCalls.VERSION)
-                                        .put("etcdcluster", "3.4.0"))
-                        .now())
+        table.add(Route.getAsync(
+                        "/version",
+                        Permission.PUBLIC,
+                        "etcdVersion",
+                        request -> Reply.json(
+                                        200,
+                                        Json.object()
+                                                .put("etcdserver", ClusterCalls.VERSION)
+                                                .put("etcdcluster", "3.4.0"))
+                                .now())
                 .body(1 << 10));
-        table.add(Route.getAsync("/health", Permission.PUBLIC, "etcdHealth", request -> health(ready.getAsBoolean())
-                .now()));
+        table.add(Route.getAsync(
+                "/health",
+                Permission.PUBLIC,
+                "etcdHealth",
+                request -> health(ready.getAsBoolean()).now()));
         new NotServed(name()).mount(table);
         return new TreeMap<>(Map.of(0, table));
     }

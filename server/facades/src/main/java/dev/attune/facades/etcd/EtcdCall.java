@@ -46,8 +46,12 @@ record EtcdCall<Q extends Message, R extends Message>(
     }
 
     List<Route> asJson() {
-        return GatewayJson.listRoutes(method, path, permission, request -> handler.answer(
-                        request.principal(), request::origin, GatewayJson.parse(request.body(), empty))
-                .thenApply(response -> GatewayJson.toReply(GatewayJson.print(response))));
+        return GatewayJson.listRoutes(
+                method,
+                path,
+                permission,
+                request -> handler.answer(
+                                request.principal(), request::origin, GatewayJson.parse(request.body(), empty))
+                        .thenApply(response -> GatewayJson.toReply(GatewayJson.print(response))));
     }
 }

@@ -73,15 +73,14 @@ final class EtcdFailures {
         Failure details = of(code, document.path("detail").asText());
         Bytes body = Json.write(
                 details.addTo(Json.object().put("error", details.message).put("code", details.number)));
-        int status =
-                switch (details.number) {
-                    case OUT_OF_RANGE -> 400;
-                    case INVALID_ARGUMENT -> code == ErrorCode.NOT_FOUND ? 400 : 0;
-                    case FAILED_PRECONDITION -> 412;
-                    case UNKNOWN -> 500;
-                    case UNAVAILABLE -> 503;
-                    default -> 0;
-                };
+        int status = switch (details.number) {
+            case OUT_OF_RANGE -> 400;
+            case INVALID_ARGUMENT -> code == ErrorCode.NOT_FOUND ? 400 : 0;
+            case FAILED_PRECONDITION -> 412;
+            case UNKNOWN -> 500;
+            case UNAVAILABLE -> 503;
+            default -> 0;
+        };
         // The other failures keep their status and headers.
         boolean keeps = status == 0 || status == document.path("status").asInt();
         return keeps ? problem.body("application/json", body) : Reply.bytes(status, "application/json", body);

@@ -84,9 +84,10 @@ final class KvCalls {
     }
 
     private CompletableFuture<CompactionResponse> compact(Principal caller, CompactionRequest request) {
-        return keys.compact(caller, request.getRevision()).thenApply(done -> CompactionResponse.newBuilder()
-                .setHeader(ResponseMapper.header(done.revision()))
-                .build());
+        return keys.compact(caller, request.getRevision())
+                .thenApply(done -> CompactionResponse.newBuilder()
+                        .setHeader(ResponseMapper.header(done.revision()))
+                        .build());
     }
 
     /** The result of an operation of this kind. */

@@ -74,17 +74,19 @@ final class LeaseCalls {
         long id = request.getID() != 0
                 ? request.getID()
                 : ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-        return keys.grantLease(caller, id, ttl * 1_000).thenApply(done -> LeaseGrantResponse.newBuilder()
-                .setHeader(ResponseMapper.header(done.revision()))
-                .setID(id)
-                .setTTL(ttl)
-                .build());
+        return keys.grantLease(caller, id, ttl * 1_000)
+                .thenApply(done -> LeaseGrantResponse.newBuilder()
+                        .setHeader(ResponseMapper.header(done.revision()))
+                        .setID(id)
+                        .setTTL(ttl)
+                        .build());
     }
 
     private CompletableFuture<LeaseRevokeResponse> revoke(Principal caller, LeaseRevokeRequest request) {
-        return keys.revokeLease(caller, request.getID()).thenApply(done -> LeaseRevokeResponse.newBuilder()
-                .setHeader(ResponseMapper.header(done.revision()))
-                .build());
+        return keys.revokeLease(caller, request.getID())
+                .thenApply(done -> LeaseRevokeResponse.newBuilder()
+                        .setHeader(ResponseMapper.header(done.revision()))
+                        .build());
     }
 
     private CompletableFuture<LeaseTimeToLiveResponse> left(Principal caller, LeaseTimeToLiveRequest request) {
@@ -100,8 +102,10 @@ final class LeaseCalls {
                     if (!GrpcKeepAliveStream.isGone(failure)) throw new CompletionException(failure);
                     return answer.setTTL(-1);
                 })
-                .thenCompose(response -> headed(caller, revision -> response.setHeader(ResponseMapper.header(revision))
-                        .build()));
+                .thenCompose(response -> headed(
+                        caller,
+                        revision -> response.setHeader(ResponseMapper.header(revision))
+                                .build()));
     }
 
     private CompletableFuture<LeaseLeasesResponse> leases(Principal caller, LeaseLeasesRequest request) {
@@ -135,10 +139,12 @@ final class LeaseCalls {
                 call,
                 keys,
                 bytes -> GrpcMethod.parse(LeaseKeepAliveRequest.parser(), bytes).getID(),
-                (lease, ttlMillis) -> headed(call.principal(), revision -> LeaseKeepAliveResponse.newBuilder()
-                        .setHeader(ResponseMapper.header(revision))
-                        .setID(lease)
-                        .setTTL(ttlMillis / 1_000)
-                        .build()));
+                (lease, ttlMillis) -> headed(
+                        call.principal(),
+                        revision -> LeaseKeepAliveResponse.newBuilder()
+                                .setHeader(ResponseMapper.header(revision))
+                                .setID(lease)
+                                .setTTL(ttlMillis / 1_000)
+                                .build()));
     }
 }

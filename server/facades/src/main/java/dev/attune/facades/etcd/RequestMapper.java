@@ -81,14 +81,13 @@ final class RequestMapper {
 
     private static Compare compare(dev.attune.facades.etcd.wire.Compare request) {
         Compare.Target target = pick(Compare.Target.values(), request.getTargetValue(), "compare target");
-        long number =
-                switch (target) {
-                    case VERSION -> request.getVersion();
-                    case CREATE_REVISION -> request.getCreateRevision();
-                    case MOD_REVISION -> request.getModRevision();
-                    case LEASE -> request.getLease();
-                    case VALUE -> 0;
-                };
+        long number = switch (target) {
+            case VERSION -> request.getVersion();
+            case CREATE_REVISION -> request.getCreateRevision();
+            case MOD_REVISION -> request.getModRevision();
+            case LEASE -> request.getLease();
+            case VALUE -> 0;
+        };
         return new Compare(
                 keys(request.getKey(), request.getRangeEnd()),
                 target,

@@ -62,10 +62,10 @@ final class ConfigWatcher {
         return files.readFile(caller, client.instance(file), file.file()).thenCompose(update -> {
             if (!update.files().isEmpty()) return CompletableFuture.completedFuture(convert(file, update));
             return metadata.findRenamed(caller, file, atLeast(update.revision()))
-                    .thenCompose(
-                            renamed -> renamed.map(other -> files.readFile(caller, client.instance(other), other.file())
+                    .thenCompose(renamed -> renamed.map(
+                                    other -> files.readFile(caller, client.instance(other), other.file())
                                             .thenApply(found -> convert(other, found)))
-                                    .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
+                            .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
         });
     }
 

@@ -17,7 +17,8 @@ enum NacosApi {
      *
      * @param code 0 for success
      */
-    record Result(int code, @Nullable String message, @Nullable Object data) {}
+    record Result(
+            int code, @Nullable String message, @Nullable Object data) {}
 
     NacosApi(String groupParameter, String namespaceParameter) {
         this.groupParameter = groupParameter;

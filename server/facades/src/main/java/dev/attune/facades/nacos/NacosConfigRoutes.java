@@ -103,8 +103,10 @@ final class NacosConfigRoutes {
 
     // Nacos reports a missing configuration with status 200 on this route.
     private CompletableFuture<Reply> getV3(HttpCall call) {
-        return read(call, found -> found.map(view -> call.api().respond(view.putQueryFields(Json.object())))
-                .orElseGet(() -> Reply.json(200, NacosErrors.notFound(null))));
+        return read(
+                call,
+                found -> found.map(view -> call.api().respond(view.putQueryFields(Json.object())))
+                        .orElseGet(() -> Reply.json(200, NacosErrors.notFound(null))));
     }
 
     private Reply inspect(HttpCall call) {

@@ -38,17 +38,16 @@ final class NacosErrors {
     static Reply rewriteAsResult(Reply problem, @Nullable String contentType) {
         JsonNode document = Json.tree(problem.body());
         String detail = document.path("detail").asText();
-        NacosApi.Result result =
-                switch (ErrorCode.valueOf(document.path("code").asText(ErrorCode.INTERNAL.name()))) {
-                    case INVALID_ARGUMENT, TOO_LARGE ->
-                        detail.startsWith(MISSING)
-                                ? new NacosApi.Result(10_000, "parameter missing", detail)
-                                : new NacosApi.Result(20_002, "parameter validate error", detail);
-                    case UNAUTHENTICATED, PERMISSION_DENIED -> new NacosApi.Result(10_001, "access denied", detail);
-                    case NOT_FOUND -> notFound(detail);
-                    case CONFLICT, FAILED_PRECONDITION -> new NacosApi.Result(20_005, "resource conflict", detail);
-                    default -> new NacosApi.Result(30_000, "server error", detail);
-                };
+        NacosApi.Result result = switch (ErrorCode.valueOf(document.path("code").asText(ErrorCode.INTERNAL.name()))) {
+            case INVALID_ARGUMENT, TOO_LARGE ->
+                detail.startsWith(MISSING)
+                        ? new NacosApi.Result(10_000, "parameter missing", detail)
+                        : new NacosApi.Result(20_002, "parameter validate error", detail);
+            case UNAUTHENTICATED, PERMISSION_DENIED -> new NacosApi.Result(10_001, "access denied", detail);
+            case NOT_FOUND -> notFound(detail);
+            case CONFLICT, FAILED_PRECONDITION -> new NacosApi.Result(20_005, "resource conflict", detail);
+            default -> new NacosApi.Result(30_000, "server error", detail);
+        };
         return translateProblem(problem, contentType).body("application/json", Json.write(result));
     }
 

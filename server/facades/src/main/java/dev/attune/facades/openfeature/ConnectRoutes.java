@@ -55,12 +55,11 @@ final class ConnectRoutes implements Routes {
         if (!(Problems.unwrap(failure) instanceof FlagRpcException))
             throw new CompletionException(Problems.unwrap(failure));
         ConnectError error = ConnectError.of(failure);
-        int status =
-                switch (error.code()) {
-                    case "not_found" -> 404;
-                    case "invalid_argument" -> 400;
-                    default -> 500;
-                };
+        int status = switch (error.code()) {
+            case "not_found" -> 404;
+            case "invalid_argument" -> 400;
+            default -> 500;
+        };
         return Reply.json(status, error);
     }
 }

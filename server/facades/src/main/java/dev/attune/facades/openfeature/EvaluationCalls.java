@@ -80,9 +80,10 @@ final class EvaluationCalls {
                         (caller, request) -> files.read(caller)
                                 .thenApply(flags -> resolve(caller, flags, (ResolveRequest) request, type, service))));
             methods.add(new UnaryMethod(
-                    service + "ResolveAll", ResolveAllRequest.getDefaultInstance(), (caller, request) -> files.read(
-                                    caller)
-                            .thenApply(flags -> resolveAll(flags, (ResolveAllRequest) request))));
+                    service + "ResolveAll",
+                    ResolveAllRequest.getDefaultInstance(),
+                    (caller, request) ->
+                            files.read(caller).thenApply(flags -> resolveAll(flags, (ResolveAllRequest) request))));
         }
         return methods;
     }

@@ -51,16 +51,22 @@ final class EncryptionRoutes implements Routes {
                 Permission.KNOWN,
                 "decryptFor",
                 request -> decrypt(request, file(request.path("name")))));
-        table.add(Route.getAsync("/encrypt/status", Permission.PUBLIC, "encryptStatus", request -> Reply.json(
-                        200, Json.object().put("status", "OK"))
-                .now()));
+        table.add(Route.getAsync(
+                "/encrypt/status",
+                Permission.PUBLIC,
+                "encryptStatus",
+                request -> Reply.json(200, Json.object().put("status", "OK")).now()));
         // Only the nodes have keys.
-        table.add(Route.getAsync("/key", Permission.PUBLIC, "key", request -> Reply.json(
-                        404,
-                        Json.object()
-                                .put("description", "No public key available")
-                                .put("status", "NOT_FOUND"))
-                .now()));
+        table.add(Route.getAsync(
+                "/key",
+                Permission.PUBLIC,
+                "key",
+                request -> Reply.json(
+                                404,
+                                Json.object()
+                                        .put("description", "No public key available")
+                                        .put("status", "NOT_FOUND"))
+                        .now()));
     }
 
     private Coordinate everybody() {

@@ -39,10 +39,11 @@ final class MergedText {
     static String properties(Map<String, String> keys) {
         ExpansionLimit.forResolvedValues(NodeLimits.parsing()).countText(PackedKeys.countCharacters(keys));
         StringBuilder text = new StringBuilder();
-        new TreeMap<>(keys).forEach((key, value) -> text.append(text.isEmpty() ? "" : "\n")
-                .append(key)
-                .append(": ")
-                .append(value));
+        new TreeMap<>(keys)
+                .forEach((key, value) -> text.append(text.isEmpty() ? "" : "\n")
+                        .append(key)
+                        .append(": ")
+                        .append(value));
         return text.toString();
     }
 

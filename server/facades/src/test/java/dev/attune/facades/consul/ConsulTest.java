@@ -390,8 +390,7 @@ final class ConsulTest {
 
     @Test
     void storedSessionsAndLocks_ofThisAndEarlierVersions_areRead() throws Exception {
-        String settings =
-                """
+        String settings = """
         "Name":"job","Node":"n1","LockDelay":15000000000,"Behavior":"delete","TTL":"30s","NodeChecks":[]""";
         long lease = 0x580a_0300_0000_0001L;
         consul.keyspace.write(new Command.GrantLease(lease, 60_000)).join();

@@ -262,8 +262,7 @@ final class NacosReleaseGateTest {
 
     @Test
     void protectedFlag_cannotBeChangedThroughASharedRule() throws Exception {
-        String flags =
-                """
+        String flags = """
                 {"flags": {"f": {"state": "ENABLED", "variants": {"a": 1, "b": 2}, "defaultVariant": "a",
                                  "targeting": {"if": [{"$ref": "r"}, "b", "a"]}}},
                  "$evaluators": {"r": {"==": [1, 0]}}}""";

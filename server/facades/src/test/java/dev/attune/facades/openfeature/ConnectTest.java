@@ -28,8 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ConnectTest {
-    private static final String FLAGS =
-            """
+    private static final String FLAGS = """
             {"flags": {
               "colour": {"state": "ENABLED", "variants": {"red": "#f00"}, "defaultVariant": "red"},
               "broken": {"state": "ENABLED", "variants": {"red": "#f00"}, "targeting": {"$ref": "absent"}}}}

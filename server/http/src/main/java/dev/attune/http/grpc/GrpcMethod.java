@@ -46,8 +46,10 @@ public record GrpcMethod(String path, Permission permission, boolean streams, Fu
                 path,
                 permission,
                 false,
-                call -> new Unary<>(call, parser, (same, request) -> handler.apply(call, request)
-                        .thenApply(response -> {
+                call -> new Unary<>(
+                        call,
+                        parser,
+                        (same, request) -> handler.apply(call, request).thenApply(response -> {
                             call.refuseUnlessRoom(response.getSerializedSize());
                             return response;
                         })));

@@ -44,9 +44,11 @@ public final class StalledClientMonitor {
     /** Returns a monitor that closes the connection. */
     public static StalledClientMonitor forConnection(MemoryPool memory, Channel channel, LongSupplier queuedBytes) {
         // The pipeline's handlers would wait for the queued data before they close.
-        return new StalledClientMonitor(memory, channel, queuedBytes, () -> channel.pipeline()
-                .firstContext()
-                .close());
+        return new StalledClientMonitor(
+                memory,
+                channel,
+                queuedBytes,
+                () -> channel.pipeline().firstContext().close());
     }
 
     /** Returns a monitor that ends one response. Other streams of an HTTP/2 connection continue. */

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * no stored data.
  */
 public final class HealthRoutes implements Routes {
-    private static final String HOME =
-            """
+    private static final String HOME = """
             <!DOCTYPE html>
             <html lang="en">
             <head><meta charset="utf-8"><title>Attune</title></head>
@@ -73,11 +72,15 @@ public final class HealthRoutes implements Routes {
 
     @Override
     public void mount(RouteTable table) {
-        table.add(Route.getAsync("/", Permission.PUBLIC, "home", request -> Reply.bytes(
-                                200,
-                                "text/html; charset=utf-8",
-                                Bytes.utf8(HOME.replace("href=\"", "href=\"" + Pages.proxyPrefix(request))))
-                        .now())
+        table.add(Route.getAsync(
+                        "/",
+                        Permission.PUBLIC,
+                        "home",
+                        request -> Reply.bytes(
+                                        200,
+                                        "text/html; charset=utf-8",
+                                        Bytes.utf8(HOME.replace("href=\"", "href=\"" + Pages.proxyPrefix(request))))
+                                .now())
                 .returns(200, "text/html")
                 .summary("What this is and where to go on, for people"));
         table.add(Route.getAsync("/healthz", Permission.PUBLIC, "healthz", this::health)

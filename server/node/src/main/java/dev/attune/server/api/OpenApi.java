@@ -72,11 +72,14 @@ public final class OpenApi {
         ArrayNode parameters = operation.putArray("parameters");
         for (String name : route.pathParameterNames())
             addParameter(parameters, name, "path").put("required", true);
-        route.query().forEach((name, about) -> addParameter(parameters, name, "query")
-                .put("description", about));
-        headers.stream().filter(ApiHeader::inRequest).distinct().forEach(each -> addParameter(
-                        parameters, each.fieldName(), "header")
-                .put("description", each.description()));
+        route.query()
+                .forEach(
+                        (name, about) -> addParameter(parameters, name, "query").put("description", about));
+        headers.stream()
+                .filter(ApiHeader::inRequest)
+                .distinct()
+                .forEach(each ->
+                        addParameter(parameters, each.fieldName(), "header").put("description", each.description()));
         for (Content content : route.contract().requests())
             addContent(
                     operation

@@ -89,23 +89,21 @@ final class TxnJson {
     }
 
     private static Compare toCompare(TxnRequest.Condition condition) {
-        Compare.Target target =
-                switch (requireNonNullElse(condition.target(), "modRevision")) {
-                    case "version" -> Compare.Target.VERSION;
-                    case "createRevision" -> Compare.Target.CREATE_REVISION;
-                    case "modRevision" -> Compare.Target.MOD_REVISION;
-                    case "value" -> Compare.Target.VALUE;
-                    case "leaseId" -> Compare.Target.LEASE;
-                    default -> throw invalid("target: not one of version, createRevision, modRevision, value, leaseId");
-                };
-        Compare.Relation relation =
-                switch (requireNonNullElse(condition.relation(), "=")) {
-                    case "=" -> Compare.Relation.EQUAL;
-                    case "!=" -> Compare.Relation.NOT_EQUAL;
-                    case ">" -> Compare.Relation.GREATER;
-                    case "<" -> Compare.Relation.LESS;
-                    default -> throw invalid("relation: not one of =, !=, >, <");
-                };
+        Compare.Target target = switch (requireNonNullElse(condition.target(), "modRevision")) {
+            case "version" -> Compare.Target.VERSION;
+            case "createRevision" -> Compare.Target.CREATE_REVISION;
+            case "modRevision" -> Compare.Target.MOD_REVISION;
+            case "value" -> Compare.Target.VALUE;
+            case "leaseId" -> Compare.Target.LEASE;
+            default -> throw invalid("target: not one of version, createRevision, modRevision, value, leaseId");
+        };
+        Compare.Relation relation = switch (requireNonNullElse(condition.relation(), "=")) {
+            case "=" -> Compare.Relation.EQUAL;
+            case "!=" -> Compare.Relation.NOT_EQUAL;
+            case ">" -> Compare.Relation.GREATER;
+            case "<" -> Compare.Relation.LESS;
+            default -> throw invalid("relation: not one of =, !=, >, <");
+        };
         KeyRange key = KeyRange.key(decode("key", condition.key(), condition.keyBase64()));
         return target == Compare.Target.VALUE
                 ? new Compare(

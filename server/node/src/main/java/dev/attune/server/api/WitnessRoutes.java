@@ -21,13 +21,19 @@ public final class WitnessRoutes implements Routes {
 
     @Override
     public void mount(RouteTable table) {
-        table.add(Route.getAsync("/healthz", Permission.PUBLIC, "healthz", request -> Reply.bytes(
-                                200, "text/plain; charset=utf-8", Bytes.utf8("up\n"))
-                        .now())
+        table.add(Route.getAsync(
+                        "/healthz",
+                        Permission.PUBLIC,
+                        "healthz",
+                        request -> Reply.bytes(200, "text/plain; charset=utf-8", Bytes.utf8("up\n"))
+                                .now())
                 .summary("200 while the process is up"));
-        table.add(Route.getAsync("/readyz", Permission.PUBLIC, "readyz", request -> Reply.bytes(
-                                503, "text/plain; charset=utf-8", Bytes.utf8(elsewhere.get() + "\n"))
-                        .now())
+        table.add(Route.getAsync(
+                        "/readyz",
+                        Permission.PUBLIC,
+                        "readyz",
+                        request -> Reply.bytes(503, "text/plain; charset=utf-8", Bytes.utf8(elsewhere.get() + "\n"))
+                                .now())
                 .summary("503: a witness never serves"));
         table.refuseOthers(() -> new AttuneException(ErrorCode.UNAVAILABLE, elsewhere.get()));
     }

@@ -104,23 +104,21 @@ final class KvMessages {
     }
 
     private static Compare compare(dev.attune.v1.Compare compare) {
-        Compare.Target target =
-                switch (compare.getWithCase()) {
-                    case VERSION -> Compare.Target.VERSION;
-                    case CREATE_REVISION -> Compare.Target.CREATE_REVISION;
-                    case MOD_REVISION -> Compare.Target.MOD_REVISION;
-                    case VALUE -> Compare.Target.VALUE;
-                    case LEASE_ID -> Compare.Target.LEASE;
-                    case WITH_NOT_SET -> throw invalid("compare: with nothing");
-                };
-        long number =
-                switch (compare.getWithCase()) {
-                    case VERSION -> compare.getVersion();
-                    case CREATE_REVISION -> compare.getCreateRevision();
-                    case MOD_REVISION -> compare.getModRevision();
-                    case LEASE_ID -> compare.getLeaseId();
-                    case VALUE, WITH_NOT_SET -> 0;
-                };
+        Compare.Target target = switch (compare.getWithCase()) {
+            case VERSION -> Compare.Target.VERSION;
+            case CREATE_REVISION -> Compare.Target.CREATE_REVISION;
+            case MOD_REVISION -> Compare.Target.MOD_REVISION;
+            case VALUE -> Compare.Target.VALUE;
+            case LEASE_ID -> Compare.Target.LEASE;
+            case WITH_NOT_SET -> throw invalid("compare: with nothing");
+        };
+        long number = switch (compare.getWithCase()) {
+            case VERSION -> compare.getVersion();
+            case CREATE_REVISION -> compare.getCreateRevision();
+            case MOD_REVISION -> compare.getModRevision();
+            case LEASE_ID -> compare.getLeaseId();
+            case VALUE, WITH_NOT_SET -> 0;
+        };
         return new Compare(
                 keys(compare.getKeys()),
                 target,

@@ -83,9 +83,10 @@ public final class KvService {
     }
 
     private CompletableFuture<CompactResponse> compact(GrpcCall call, CompactRequest request) {
-        return keys.compact(call.principal(), request.getRevision()).thenApply(done -> CompactResponse.newBuilder()
-                .setRevision(done.revision())
-                .build());
+        return keys.compact(call.principal(), request.getRevision())
+                .thenApply(done -> CompactResponse.newBuilder()
+                        .setRevision(done.revision())
+                        .build());
     }
 
     private CompletableFuture<LeaseGrantResponse> grant(GrpcCall call, LeaseGrantRequest request) {

@@ -267,9 +267,12 @@ public final class ReplicatedKeyspace implements Keyspace {
         long smallBytes = host.inspect(store -> store.measure(mutate, LargeWork.BYTES));
         if (smallBytes <= LargeWork.BYTES) return admission.run(bytes + smallBytes, propose);
         // This node may lag, so it first tries to catch up.
-        return admission.run(bytes + smallBytes, () -> ReadAdmission.awaitBriefly(barrier.pass())
-                .thenComposeAsync(
-                        done -> host.memory().responses().during(measureLarge(mutate) * weight, propose), readers));
+        return admission.run(
+                bytes + smallBytes,
+                () -> ReadAdmission.awaitBriefly(barrier.pass())
+                        .thenComposeAsync(
+                                done -> host.memory().responses().during(measureLarge(mutate) * weight, propose),
+                                readers));
     }
 
     private long measureLarge(Command.Mutate mutate) {

@@ -32,17 +32,18 @@ public final class WorkloadAuthenticator {
 
     /** Fails with {@code UNAUTHENTICATED}, or with {@code UNAVAILABLE} if the token's key is new and its issuer is down. */
     public CompletableFuture<Principal> authenticate(String token) {
-        return trust.read(ReadLevel.STALE).thenCompose(local -> CompletableFuture.completedFuture(local)
-                .thenCompose(rules -> decide(token, rules))
-                .exceptionallyCompose(failure -> {
-                    if (!(Problems.unwrap(failure) instanceof IdentityTokenException))
-                        return CompletableFuture.failedFuture(failure);
-                    // This node may lag behind a new rule.
-                    return trust.read(ReadLevel.LINEARIZABLE)
-                            .thenCompose(latest -> latest.rules().equals(local.rules())
-                                    ? CompletableFuture.failedFuture(failure)
-                                    : decide(token, latest));
-                }));
+        return trust.read(ReadLevel.STALE)
+                .thenCompose(local -> CompletableFuture.completedFuture(local)
+                        .thenCompose(rules -> decide(token, rules))
+                        .exceptionallyCompose(failure -> {
+                            if (!(Problems.unwrap(failure) instanceof IdentityTokenException))
+                                return CompletableFuture.failedFuture(failure);
+                            // This node may lag behind a new rule.
+                            return trust.read(ReadLevel.LINEARIZABLE)
+                                    .thenCompose(latest -> latest.rules().equals(local.rules())
+                                            ? CompletableFuture.failedFuture(failure)
+                                            : decide(token, latest));
+                        }));
     }
 
     private CompletableFuture<Principal> decide(String text, TrustService.Trust trusted) {

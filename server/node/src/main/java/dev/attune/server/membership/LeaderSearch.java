@@ -53,8 +53,9 @@ public final class LeaderSearch {
         // A Raft learner holds no elections, so it does not notice that the leader has stopped contacting it.
         boolean learner = now.role() == LogStatus.Role.LEARNER;
         if (learner)
-            now.leader().ifPresent(leader -> peers.viewOf(leader, self.id())
-                    .thenAccept(view -> unknownToLeader = !view.takesPart()));
+            now.leader()
+                    .ifPresent(leader ->
+                            peers.viewOf(leader, self.id()).thenAccept(view -> unknownToLeader = !view.takesPart()));
         if (now.leader().isPresent() && !cutOff && !(learner && unknownToLeader)) {
             pollsWithoutLeader = 0;
             removed = false;

@@ -136,8 +136,10 @@ final class AccessWiring {
                 .scheduleWithFixedDelay(
                         () -> streams.closeExpired(clock.millis()), 1, EXPIRY_SECONDS, TimeUnit.SECONDS);
         new LeaderTasks(core.threads(), () -> true)
-                .every(TokenActivityLog.FLUSH_INTERVAL.toSeconds(), "token-activity", () -> tokens.activity()
-                        .flush(streams.listTokenIds()));
+                .every(
+                        TokenActivityLog.FLUSH_INTERVAL.toSeconds(),
+                        "token-activity",
+                        () -> tokens.activity().flush(streams.listTokenIds()));
         return streams;
     }
 

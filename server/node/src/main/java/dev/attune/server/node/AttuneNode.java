@@ -496,8 +496,8 @@ public final class AttuneNode implements AutoCloseable {
         try {
             initialised = core.status().isLeader() ? bootstrap.initialise() : CompletableFuture.completedFuture(false);
             initialised
-                    .thenCompose(
-                            first -> core.clusterId().isEmpty() || core.status().role() == LogStatus.Role.REPAIRING
+                    .thenCompose(first ->
+                            core.clusterId().isEmpty() || core.status().role() == LogStatus.Role.REPAIRING
                                     ? CompletableFuture.failedFuture(new IllegalStateException("not ready yet"))
                                     : core.catchUp()
                                             .thenCompose(current -> receiveKeys())

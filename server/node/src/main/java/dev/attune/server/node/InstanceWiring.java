@@ -99,8 +99,9 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
                 SERVICE,
                 (from, message) -> directory.respond(Bytes.wrap(message)).thenApply(Bytes::unsafeArray));
 
-        transport.serve(VOTE_SERVICE, (from, message) -> voters.respond(Bytes.wrap(message))
-                .thenApply(Bytes::unsafeArray));
+        transport.serve(
+                VOTE_SERVICE,
+                (from, message) -> voters.respond(Bytes.wrap(message)).thenApply(Bytes::unsafeArray));
         core.threads().timer().scheduleWithFixedDelay(voters::expire, 5, 5, TimeUnit.SECONDS);
         core.threads().timer().scheduleWithFixedDelay(announcer::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }

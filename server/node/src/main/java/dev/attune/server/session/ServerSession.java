@@ -245,9 +245,11 @@ final class ServerSession implements ClientFrame.Handler {
 
     @Override
     public void keepAlive(ClientFrame.KeepAlive frame) {
-        callLease(frame.id(), () -> services.keys()
-                .keepAlive(principal, frame.leaseId())
-                .thenApply(ttl -> CommandResult.ok(0, null)));
+        callLease(
+                frame.id(),
+                () -> services.keys()
+                        .keepAlive(principal, frame.leaseId())
+                        .thenApply(ttl -> CommandResult.ok(0, null)));
     }
 
     @Override
@@ -259,8 +261,10 @@ final class ServerSession implements ClientFrame.Handler {
     public void publish(ClientFrame.Publish frame) {
         notices.countWrite();
         RequestWarnings warnings = new RequestWarnings();
-        startFileCall(frame.id(), () -> startPublishing(frame, warnings)
-                .thenCompose(done -> released(frame.id(), frame.file(), done, warnings)));
+        startFileCall(
+                frame.id(),
+                () -> startPublishing(frame, warnings)
+                        .thenCompose(done -> released(frame.id(), frame.file(), done, warnings)));
     }
 
     /**
@@ -284,12 +288,14 @@ final class ServerSession implements ClientFrame.Handler {
         PublishService publisher = services.files().publisher();
         WriteOptions options = new WriteOptions(frame.message(), frame.base());
         RequestWarnings warnings = new RequestWarnings();
-        startFileCall(frame.id(), () -> onWorker(() -> warnings.collect(() -> {
-                    publisher.checkRollback(principal, frame.file(), frame.release(), true);
-                    return awaitOutcome(
-                            frame.id(), publisher.rollback(principal, frame.file(), frame.release(), options));
-                }))
-                .thenCompose(done -> released(frame.id(), frame.file(), done, warnings)));
+        startFileCall(
+                frame.id(),
+                () -> onWorker(() -> warnings.collect(() -> {
+                            publisher.checkRollback(principal, frame.file(), frame.release(), true);
+                            return awaitOutcome(
+                                    frame.id(), publisher.rollback(principal, frame.file(), frame.release(), options));
+                        }))
+                        .thenCompose(done -> released(frame.id(), frame.file(), done, warnings)));
     }
 
     /**
@@ -307,19 +313,21 @@ final class ServerSession implements ClientFrame.Handler {
 
     @Override
     public void readFile(ClientFrame.ReadFile frame) {
-        startFileCall(frame.id(), () -> (frame.release() == 0
-                        ? onWorker(
-                                () -> services.files().reader().read(principal, frame.file(), ReadLevel.LINEARIZABLE))
-                        : onWorker(() -> services.files()
-                                .reader()
-                                .read(principal, frame.file(), frame.release(), ReadLevel.LINEARIZABLE)))
-                .thenApply(view -> {
-                    services.memory()
-                            .responses()
-                            .requireRoom(view.release().text().size());
-                    return ServerFrameCodec.encode(
-                            new ServerFrame.Released(frame.id(), view.revision(), false, view.release()));
-                }));
+        startFileCall(
+                frame.id(),
+                () -> (frame.release() == 0
+                                ? onWorker(() ->
+                                        services.files().reader().read(principal, frame.file(), ReadLevel.LINEARIZABLE))
+                                : onWorker(() -> services.files()
+                                        .reader()
+                                        .read(principal, frame.file(), frame.release(), ReadLevel.LINEARIZABLE)))
+                        .thenApply(view -> {
+                            services.memory()
+                                    .responses()
+                                    .requireRoom(view.release().text().size());
+                            return ServerFrameCodec.encode(
+                                    new ServerFrame.Released(frame.id(), view.revision(), false, view.release()));
+                        }));
     }
 
     private void startFileCall(long id, Supplier<CompletableFuture<byte[]>> call) {

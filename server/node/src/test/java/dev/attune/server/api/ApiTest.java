@@ -107,10 +107,12 @@ final class ApiTest extends SharedNodeFixture {
         JsonNode document = json(node.call("GET", "/openapi.json", "", ""));
 
         Set<String> documented = new TreeSet<>();
-        document.get("paths").properties().forEach(path -> path.getValue()
-                .fieldNames()
-                .forEachRemaining(
-                        method -> documented.add(method.toUpperCase(java.util.Locale.ROOT) + " " + path.getKey())));
+        document.get("paths")
+                .properties()
+                .forEach(path -> path.getValue()
+                        .fieldNames()
+                        .forEachRemaining(method ->
+                                documented.add(method.toUpperCase(java.util.Locale.ROOT) + " " + path.getKey())));
         Set<String> registered = new TreeSet<>();
         for (Route route : node.routes()) registered.add(route.method() + " " + OpenApi.template(route));
         assertThat(documented).isEqualTo(registered);

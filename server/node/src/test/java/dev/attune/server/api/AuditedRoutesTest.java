@@ -353,8 +353,7 @@ final class AuditedRoutesTest {
     }
 
     private static void tuning(Caller as) throws Exception {
-        String policy =
-                """
+        String policy = """
                 kind: TuningPolicy
                 metadata: {name: queue, app: orders}
                 spec:

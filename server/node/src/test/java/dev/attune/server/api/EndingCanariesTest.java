@@ -99,9 +99,7 @@ final class EndingCanariesTest extends OrdersOnNode {
 
     private void stage(String environment) throws Exception {
         start(environment, 3);
-        started(
-                environment,
-                """
+        started(environment, """
                 {"strategy": "progressive", "stages": [{"count": 1, "seconds": 3600}],
                  "files": [{"application": "orders", "file": "a.yaml", "set": {"batch": "0"}}]}""");
     }

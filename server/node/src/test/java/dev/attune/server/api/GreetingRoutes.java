@@ -11,9 +11,12 @@ import dev.attune.model.Bytes;
 public final class GreetingRoutes implements Routes {
     @Override
     public void mount(RouteTable table) {
-        table.add(Route.getAsync("/greeting", Permission.PUBLIC, "greeting", request -> Reply.bytes(
-                                200, "text/plain", Bytes.utf8("hello"))
-                        .now())
+        table.add(Route.getAsync(
+                        "/greeting",
+                        Permission.PUBLIC,
+                        "greeting",
+                        request -> Reply.bytes(200, "text/plain", Bytes.utf8("hello"))
+                                .now())
                 .returns(200, "text/plain"));
     }
 }

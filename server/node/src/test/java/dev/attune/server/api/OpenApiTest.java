@@ -55,10 +55,7 @@ final class OpenApiTest extends OrdersOnNode {
     @Test
     void everyRead_matchesTheDocument() throws Exception {
         put("prod", "application.yaml", "size: 256\n");
-        put(
-                "prod",
-                "queue.policy",
-                """
+        put("prod", "queue.policy", """
                 kind: TuningPolicy
                 metadata: {name: queue, app: orders}
                 spec:

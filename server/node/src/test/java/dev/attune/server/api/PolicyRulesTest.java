@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Timeout;
 /** What a saved policy asks of people's changes, and what is asked of a policy that is saved; over a real node. */
 @Timeout(180)
 final class PolicyRulesTest extends OrdersOnNode {
-    private static final String CAREFUL =
-            """
+    private static final String CAREFUL = """
             kind: RolloutPolicy
             metadata: {name: careful, app: orders}
             spec:
@@ -25,8 +24,7 @@ final class PolicyRulesTest extends OrdersOnNode {
               onInconclusive: revert
             """;
 
-    private static final String QUEUE =
-            """
+    private static final String QUEUE = """
             kind: TuningPolicy
             metadata: {name: queue, app: orders}
             spec:

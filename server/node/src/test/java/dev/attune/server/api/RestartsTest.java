@@ -256,10 +256,7 @@ final class RestartsTest extends OrdersOnNode {
     @Test
     void rolloutPolicy_restarts_andItsAbortRestartsTheCanaryAgain() throws Exception {
         startThree("policy");
-        put(
-                "policy",
-                "careful.policy",
-                """
+        put("policy", "careful.policy", """
                 kind: RolloutPolicy
                 metadata: {name: careful, app: orders}
                 spec: {match: {keys: [port]}, stages: [1, 100%], restart: true}

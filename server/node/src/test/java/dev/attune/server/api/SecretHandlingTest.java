@@ -237,9 +237,10 @@ final class SecretHandlingTest extends SharedNodeFixture {
 
         Files.writeString(
                 keyFile, "k2 " + Base64.getEncoder().encodeToString(new byte[32]) + "\n" + Files.readString(keyFile));
-        await().atMost(TIMEOUT).until(() -> node.call("GET", "/api/v1/cluster/members", node.administrator(), "")
-                .body()
-                .contains("\"secretKeys\":[\"k2:"));
+        await().atMost(TIMEOUT)
+                .until(() -> node.call("GET", "/api/v1/cluster/members", node.administrator(), "")
+                        .body()
+                        .contains("\"secretKeys\":[\"k2:"));
         String change = ENVS + "rotate/changes/"
                 + json(ok("POST", "rotate/apps/a/secrets/rotate", ""))
                         .at("/changes/0")

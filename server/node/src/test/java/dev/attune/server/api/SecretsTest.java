@@ -107,8 +107,7 @@ final class SecretsTest {
     void secretOfARolloutPolicy_mayBeSealedAnewAtOnce_butNotChanged() throws Exception {
         start("k1 " + key(1));
         admin("PUT", FILE, TEXT);
-        String policy =
-                """
+        String policy = """
                 kind: RolloutPolicy
                 metadata: {name: careful, app: orders}
                 spec:

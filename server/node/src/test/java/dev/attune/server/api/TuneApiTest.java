@@ -10,8 +10,7 @@ import org.junit.jupiter.api.Timeout;
 /** Policies over the API of a real node. */
 @Timeout(180)
 final class TuneApiTest extends SharedNodeFixture {
-    private static final String POLICY =
-            """
+    private static final String POLICY = """
             kind: TuningPolicy
             metadata: {name: queue, app: orders}
             spec:

@@ -34,8 +34,7 @@ final class WorkloadIdentityTest {
     private static final String ORDERS = "system:serviceaccount:prod:orders";
     private static final String FILE = "/api/v1/envs/prod/apps/orders/files/a.properties";
     private static final String RULE = "/api/v1/trust-rules/pods";
-    private static final String PODS =
-            """
+    private static final String PODS = """
             {"issuer": "%s", "subject": "system:serviceaccount:{env}:{app}",
              "grants": [{"environment": "{env}", "application": "{app}", "verbs": ["read", "report"]}]}""";
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -93,12 +92,9 @@ final class WorkloadIdentityTest {
 
     @Test
     void listClaim_matchesByEachElement() throws Exception {
-        put(
-                RULE,
-                """
+        put(RULE, """
                 {"issuer": "%s", "subject": "job", "claims": {"groups_direct": "acme/{app}"},
-                 "grants": [{"application": "{app}", "verbs": ["read"]}]}"""
-                        .formatted(issuer.url()));
+                 "grants": [{"application": "{app}", "verbs": ["read"]}]}""".formatted(issuer.url()));
 
         assertThat(read(issuer.sign("job", Map.of("groups_direct", List.of("other", "acme/billing", "acme/orders"))))
                         .statusCode())
@@ -124,12 +120,9 @@ final class WorkloadIdentityTest {
     @Test
     void pipeline_getsAGroupOnlyWithAllClaims() throws Exception {
         put("/api/v1/groups/deploy-orders", "{\"grants\": [{\"application\": \"orders\", \"verbs\": [\"read\"]}]}");
-        put(
-                RULE,
-                """
+        put(RULE, """
                 {"issuer": "%s", "subject": "repo:*", "groups": ["deploy-{app}"],
-                 "claims": {"ci.example.repository": "acme/{app}", "protected": "true"}}"""
-                        .formatted(issuer.url()));
+                 "claims": {"ci.example.repository": "acme/{app}", "protected": "true"}}""".formatted(issuer.url()));
         Map<String, Object> repository = Map.of("repository", "acme/orders");
 
         assertThat(read(issuer.sign("repo:1", Map.of("ci.example", repository, "protected", true)))

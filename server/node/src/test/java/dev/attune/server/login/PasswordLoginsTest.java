@@ -80,8 +80,9 @@ final class PasswordLoginsTest {
         for (int i = 0; i < 5; i++) assertRefused("D" + i + "\\ann", "guess", "home", "Wrong name");
 
         assertThatThrownBy(() -> passwords.logIn("ann", PASSWORD, "home"))
-                .isInstanceOfSatisfying(RetryLaterException.class, refusal -> assertThat(refusal.seconds())
-                        .isEqualTo(61));
+                .isInstanceOfSatisfying(
+                        RetryLaterException.class,
+                        refusal -> assertThat(refusal.seconds()).isEqualTo(61));
     }
 
     @Test

@@ -49,11 +49,7 @@ final class DiagnosisTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             'behind': 10000                                                      | ""
             'behind': 10001                                                      | PROBLEM member-behind
             'indexPercent': 79                                                   | ""
@@ -127,9 +123,10 @@ final class DiagnosisTest {
         List<Finding> found = diagnose(members, json("[]"), Instant.EPOCH);
 
         assertThat(found).extracting(Finding::code).containsExactly("no-leader", "member-silent", "member-silent");
-        assertThat(found).allSatisfy(each -> assertThat(each.toString())
-                .contains("n3 may be cut off")
-                .doesNotContain("nothing can be changed", "--restore", "Start it"));
+        assertThat(found)
+                .allSatisfy(each -> assertThat(each.toString())
+                        .contains("n3 may be cut off")
+                        .doesNotContain("nothing can be changed", "--restore", "Start it"));
     }
 
     @Test

@@ -75,13 +75,14 @@ final class LostMemberTest {
 
         nodes.set(LOST, start(members.get(LOST), engine));
 
-        await().atMost(PATIENCE).until(() -> nodes.get(LOST)
-                .core()
-                .notReady()
-                .filter(why -> why.contains("n2 was removed from the cluster")
-                        && why.contains("--join")
-                        && why.contains("data claim"))
-                .isPresent());
+        await().atMost(PATIENCE)
+                .until(() -> nodes.get(LOST)
+                        .core()
+                        .notReady()
+                        .filter(why -> why.contains("n2 was removed from the cluster")
+                                && why.contains("--join")
+                                && why.contains("data claim"))
+                        .isPresent());
     }
 
     @ParameterizedTest

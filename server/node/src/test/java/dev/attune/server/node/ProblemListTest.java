@@ -321,8 +321,9 @@ final class ProblemListTest {
         assertThat(list(logIn("'role': 'reader'"), "channel-failing")).containsExactly("problem restricted");
 
         advance(Duration.ofMinutes(2));
-        await().atMost(Duration.ofMinutes(1)).until(() -> received.stream()
-                .anyMatch(each -> each.startsWith("/on-call") && each.contains("chat/team does not deliver")));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> received.stream()
+                        .anyMatch(each -> each.startsWith("/on-call") && each.contains("chat/team does not deliver")));
         assertThat(admin.get("/metrics").body()).contains("attune_problems{code=\"channel-failing\"} 1");
         assertThat(call("GET", "envs/chat/notifications/deliveries", "").get("deliveries"))
                 .filteredOn(each -> each.get("channel").asText().equals("usual"))
@@ -350,8 +351,9 @@ final class ProblemListTest {
                 .doesNotContain("hunter2");
 
         advance(Duration.ofMinutes(2));
-        await().atMost(Duration.ofMinutes(1)).until(() -> received.stream()
-                .anyMatch(each -> each.startsWith("/ops") && each.contains("task-failing")));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() ->
+                        received.stream().anyMatch(each -> each.startsWith("/ops") && each.contains("task-failing")));
         assertThat(received).noneMatch(each -> each.contains("sweeping"));
         leading.set(false);
         awaitList("sweeping");
@@ -363,10 +365,11 @@ final class ProblemListTest {
                 "POST",
                 "envs/paused/rollouts",
                 "{'strategy': 'progressive', 'stages': [{'count': 1, 'seconds': 86400}], 'files': [{'application': 'orders', 'file': 'a.yaml', 'text': 'v: 1'}]}");
-        await().atMost(Duration.ofMinutes(1)).until(() -> call("GET", "envs/paused/rollouts/1", "")
-                .get("phase")
-                .asText()
-                .equals("STAGE"));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> call("GET", "envs/paused/rollouts/1", "")
+                        .get("phase")
+                        .asText()
+                        .equals("STAGE"));
         assertThat(list(admin, "paused/")).isEmpty();
         call("POST", "envs/paused/rollouts/1/pause", "");
         awaitList("paused/", "advice rollout-paused");
@@ -404,11 +407,12 @@ final class ProblemListTest {
                 "{'strategy': 'progressive', 'stages': [{'count': 1, 'seconds': 0, 'judged': true}], 'seconds': {'verdict': 1},"
                         + " 'files': [{'application': 'orders', 'file': 'a.yaml', 'text': 'v: 1'}]}");
         awaitList("undecided/", "problem rollout-paused");
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(received)
-                .filteredOn(each -> each.contains("rollout-waiting"))
-                .singleElement()
-                .asString()
-                .contains("/new", "Rollout undecided/1 waits for a person", "attune rollout show undecided 1"));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(received)
+                        .filteredOn(each -> each.contains("rollout-waiting"))
+                        .singleElement()
+                        .asString()
+                        .contains("/new", "Rollout undecided/1 waits for a person", "attune rollout show undecided 1"));
     }
 
     /** Returns the warnings of a write. */

@@ -233,9 +233,10 @@ final class RestoreTest {
     }
 
     private static void awaitEqualStates(List<AttuneNode> nodes) {
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(nodes.stream()
-                        .map(node -> node.core().host().stateHash())
-                        .distinct())
-                .hasSize(1));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(nodes.stream()
+                                .map(node -> node.core().host().stateHash())
+                                .distinct())
+                        .hasSize(1));
     }
 }

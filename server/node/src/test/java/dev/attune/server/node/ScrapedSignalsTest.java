@@ -46,14 +46,9 @@ final class ScrapedSignalsTest {
             node.ready().get(60, TimeUnit.SECONDS);
             String pages = "http://127.0.0.1:" + instances.getAddress().getPort();
 
-            call(
-                    node,
-                    "PUT",
-                    "/settings",
-                    """
+            call(node, "PUT", "/settings", """
                     {"keep": ["up{}", "queue_size{}"], "targets": {"whole": "%s/whole", "half": "%s/half"}}
-                    """
-                            .formatted(pages, pages));
+                    """.formatted(pages, pages));
 
             await().atMost(60, TimeUnit.SECONDS).untilAsserted(() -> {
                 assertThat(byInstance(node, "up")).isEqualTo(Map.of("whole", 1.0, "half", 0.0));

@@ -38,8 +38,9 @@ final class WatchStartTest {
             BlockingQueue<WatchMessage> ahead = new LinkedBlockingQueue<>();
             keys.watch(new WatchSpec(all, revision + 1_000, false, true, true, false, 0), ahead::offer);
             assertThat(ahead.poll(30, TimeUnit.SECONDS))
-                    .isInstanceOfSatisfying(WatchMessage.Cancelled.class, m -> assertThat(m.code())
-                            .isEqualTo(ErrorCode.FUTURE_REVISION));
+                    .isInstanceOfSatisfying(
+                            WatchMessage.Cancelled.class,
+                            m -> assertThat(m.code()).isEqualTo(ErrorCode.FUTURE_REVISION));
 
             BlockingQueue<WatchMessage> next = new LinkedBlockingQueue<>();
             keys.watch(new WatchSpec(all, node.core().revision() + 1, false, true, true, false, 0), next::offer);

@@ -167,8 +167,10 @@ class KvSessionTest {
                     .withTimeout(Duration.ofMillis(100))
                     .write(Operation.Put.of(b("k"), b("v")))
                     .join();
-            assertThat(failed).isInstanceOfSatisfying(WriteOutcome.Failed.class, f -> assertThat(f.code())
-                    .isEqualTo(ErrorCode.DEADLINE_EXCEEDED));
+            assertThat(failed)
+                    .isInstanceOfSatisfying(
+                            WriteOutcome.Failed.class,
+                            f -> assertThat(f.code()).isEqualTo(ErrorCode.DEADLINE_EXCEEDED));
         }
     }
 
@@ -226,8 +228,10 @@ class KvSessionTest {
                     () -> kv.get(b("\0secret")),
                     () -> kv.txn(
                             new Operation.Txn(List.of(), List.of(Operation.Put.of(b("\0secret"), b("x"))), List.of()))))
-                assertThatThrownBy(attempt::run).isInstanceOfSatisfying(AttuneException.class, e -> assertThat(e.code())
-                        .isEqualTo(ErrorCode.PERMISSION_DENIED));
+                assertThatThrownBy(attempt::run)
+                        .isInstanceOfSatisfying(
+                                AttuneException.class,
+                                e -> assertThat(e.code()).isEqualTo(ErrorCode.PERMISSION_DENIED));
             keyspace.write(new dev.attune.store.Command.Mutate(null, Operation.Put.of(b("\0secret"), b("x"))))
                     .join();
             assertThat(kv.range(Operation.Range.of(KeyRange.all())).keyValues()).isEmpty();

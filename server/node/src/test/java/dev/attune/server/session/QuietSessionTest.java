@@ -59,9 +59,11 @@ final class QuietSessionTest {
     @Test
     @DisplayName("an idle session pings, so that the listener's idle time-out does not cut it")
     void idleSession_staysOpen() {
-        withSession(4_500, () -> await().during(Duration.ofSeconds(12))
-                .atMost(Duration.ofSeconds(60))
-                .until(() -> member.sessions() == 1));
+        withSession(
+                4_500,
+                () -> await().during(Duration.ofSeconds(12))
+                        .atMost(Duration.ofSeconds(60))
+                        .until(() -> member.sessions() == 1));
     }
 
     @Test

@@ -169,13 +169,12 @@ public final class AuditTrail {
 
         /** The command line shows the actions on canary rules under other names. */
         private boolean matchesAction(String stored) {
-            String shown =
-                    switch (stored) {
-                        case "gray.publish", "gray.change" -> "canary.set";
-                        case "gray.promote" -> "canary.release";
-                        case "gray.drop" -> "canary.drop";
-                        default -> stored;
-                    };
+            String shown = switch (stored) {
+                case "gray.publish", "gray.change" -> "canary.set";
+                case "gray.promote" -> "canary.release";
+                case "gray.drop" -> "canary.drop";
+                default -> stored;
+            };
             return contains(stored, action) || contains(shown, action);
         }
 

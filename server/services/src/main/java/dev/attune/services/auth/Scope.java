@@ -27,7 +27,9 @@ import org.jspecify.annotations.Nullable;
  * @param keys the grants on raw keys
  */
 public record Scope(
-        List<Grant> grants, List<String> groups, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<KeyGrant> keys) {
+        List<Grant> grants,
+        List<String> groups,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<KeyGrant> keys) {
     /** The scope without permissions. */
     public static final Scope NONE = new Scope(List.of(), List.of());
 

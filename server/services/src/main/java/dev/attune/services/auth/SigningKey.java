@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param sealed the encrypted secret
  * @param environment null for a key of an earlier version, which signs in every environment, and whose secret is the token itself
  */
-public record SigningKey(String application, String sealed, @Nullable String environment) {
+public record SigningKey(
+        String application, String sealed, @Nullable String environment) {
     private static final String FOLDER = "signing/";
 
     /** Returns the key under which a token's record is stored. */

@@ -56,7 +56,8 @@ public record TrustRule(
      * @param name the {@code iss} claim of its tokens
      * @param externalJwks the keys that a Kubernetes cluster publishes at that name; null if none were fetched
      */
-    public record IssuerKeys(String name, String jwks, @Nullable String externalJwks) {
+    public record IssuerKeys(
+            String name, String jwks, @Nullable String externalJwks) {
         public IssuerKeys(String name, String jwks) {
             this(name, jwks, null);
         }

@@ -27,7 +27,8 @@ public interface TrafficSurvey {
      *
      * @param senders null if they are unknown
      */
-    record Application(int instances, Visibility visibility, @Nullable Senders senders) {
+    record Application(
+            int instances, Visibility visibility, @Nullable Senders senders) {
         /** An application of which it knows nothing. */
         public static final Application ABSENT = new Application(0, Visibility.NO_REPORTS, null);
     }

@@ -35,7 +35,10 @@ public record HarmReport(
         String environment,
         String application,
         State state,
-        @JsonSerialize(converter = ToStored.class) @JsonDeserialize(converter = FromStored.class) Harm harm,
+
+        @JsonSerialize(converter = ToStored.class) @JsonDeserialize(converter = FromStored.class)
+        Harm harm,
+
         long foundMillis,
         List<Suspect> suspects,
         String remark,
@@ -119,21 +122,19 @@ public record HarmReport(
     /** Returns what to do. */
     public String advise() {
         String name = environment + "/" + application;
-        String advice =
-                switch (state) {
-                    case WORSE -> adviseUndo().orElse("To see what has changed, run: attune history " + name);
-                    case UNDONE ->
-                        describeUndo() + " Attune reports whether the application recovers." + adviseRepetition();
-                    case NOT_RECOVERED ->
-                        (harm.instances().isEmpty() ? "It needs" : "These instances need")
-                                + " a restart, or there is another cause. "
-                                + adviseUndo().orElse("To see what has changed, run: attune history " + name);
-                    case RECOVERED ->
-                        suspects.isEmpty()
-                                ? ""
-                                : "It was worse since " + describeSuspects() + ": " + harm.describe() + "."
-                                        + adviseRepetition();
-                };
+        String advice = switch (state) {
+            case WORSE -> adviseUndo().orElse("To see what has changed, run: attune history " + name);
+            case UNDONE -> describeUndo() + " Attune reports whether the application recovers." + adviseRepetition();
+            case NOT_RECOVERED ->
+                (harm.instances().isEmpty() ? "It needs" : "These instances need")
+                        + " a restart, or there is another cause. "
+                        + adviseUndo().orElse("To see what has changed, run: attune history " + name);
+            case RECOVERED ->
+                suspects.isEmpty()
+                        ? ""
+                        : "It was worse since " + describeSuspects() + ": " + harm.describe() + "."
+                                + adviseRepetition();
+        };
         boolean hasTemplate = harm.symptom() == Symptom.NEW_ERROR && state != State.RECOVERED;
         return ((hasTemplate ? "To read the error, run attune metrics templates  " + name + ". " : "") + remark + " "
                         + advice)

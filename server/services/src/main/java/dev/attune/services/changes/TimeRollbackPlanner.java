@@ -106,10 +106,12 @@ final class TimeRollbackPlanner {
             for (Coordinate each : ImportGraph.listApplications(view, FileKeys.ofEnvironment(scope.environment())))
                 files.putAll(graph.files(each.application()));
         else
-            files.putAll(graph.findUsedBy(scope.application(), (file, pointer) -> Stream.of(
-                            pointer.stable(), findPast(file, pointer).release())
-                    .distinct()
-                    .toList()));
+            files.putAll(graph.findUsedBy(
+                    scope.application(),
+                    (file, pointer) -> Stream.of(
+                                    pointer.stable(), findPast(file, pointer).release())
+                            .distinct()
+                            .toList()));
         files.keySet().removeIf(file -> !caller.rights().allows(Verb.READ, file));
         if (files.isEmpty())
             throw new AttuneException(

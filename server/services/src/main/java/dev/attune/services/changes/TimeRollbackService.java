@@ -48,7 +48,11 @@ public final class TimeRollbackService {
      * @param digest the digest of the reviewed plan; empty for any
      * @param strategy null for the default of the environment
      */
-    public record Options(String message, String digest, boolean emergency, @Nullable WriteStrategy strategy) {}
+    public record Options(
+            String message,
+            String digest,
+            boolean emergency,
+            @Nullable WriteStrategy strategy) {}
 
     public TimeRollbackService(KeyspaceClient store, WritePipeline pipeline, ChangeService changes, Audit audit) {
         this.store = store;

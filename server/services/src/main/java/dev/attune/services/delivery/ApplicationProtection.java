@@ -43,9 +43,10 @@ public record ApplicationProtection(TrafficSurvey.Application traffic, Connected
             return Optional.of("cannot be judged at present: " + senders().outage());
         if (traffic.visibility() == Visibility.NO_REPORTS)
             return describeStrangers().or(() -> Optional.of(describeMissingMetrics()));
-        return findInstanceGap(readers).or(this::findUnmatched).or(() -> Optional.of(
-                        traffic.visibility().describeGap())
-                .filter(any -> traffic.visibility() != Visibility.CANARY));
+        return findInstanceGap(readers)
+                .or(this::findUnmatched)
+                .or(() -> Optional.of(traffic.visibility().describeGap())
+                        .filter(any -> traffic.visibility() != Visibility.CANARY));
     }
 
     /** Returns why these instances rule out a canary, whatever their metrics are. */

@@ -20,11 +20,13 @@ record FileReaders(KeyspaceClient store, List<Coordinate> files) {
         if (files.stream().anyMatch(each -> each.application().equals(application))) return true;
         Set<FileName> written = files.stream().map(FileReaders::toName).collect(Collectors.toSet());
         try {
-            return new Transactions(store).read(ReadLevel.STALE, view -> new ImportGraph(
-                            view, files.get(0).environment())
-                    .findUsedBy(application, (file, pointer) -> pointer.served()).keySet().stream()
-                            .map(FileReaders::toName)
-                            .anyMatch(written::contains));
+            return new Transactions(store)
+                    .read(
+                            ReadLevel.STALE,
+                            view -> new ImportGraph(view, files.get(0).environment())
+                                    .findUsedBy(application, (file, pointer) -> pointer.served()).keySet().stream()
+                                            .map(FileReaders::toName)
+                                            .anyMatch(written::contains));
         } catch (AttuneException e) {
             return true;
         }

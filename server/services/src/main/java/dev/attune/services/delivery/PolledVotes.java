@@ -84,9 +84,12 @@ record PolledVotes(
     public DeliveryStatus deliver(Ballot ballot, PlannedWrites writes, Function<String, List<Operation>> onRefusal) {
         return waiting.run(
                 ballot.order().isUrgent(),
-                () -> vote(ballot, writes, onRefusal, (poll, votes) -> new CheckedWrite(
-                                parts, ballot.view(), ballot.order(), ballot.plan(), poll)
-                        .run(writes, votes)));
+                () -> vote(
+                        ballot,
+                        writes,
+                        onRefusal,
+                        (poll, votes) -> new CheckedWrite(parts, ballot.view(), ballot.order(), ballot.plan(), poll)
+                                .run(writes, votes)));
     }
 
     private <T> T vote(

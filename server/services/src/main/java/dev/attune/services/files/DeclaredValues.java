@@ -97,8 +97,10 @@ public final class DeclaredValues {
 
     /** Returns nothing for a file that has never been tuned. */
     private <T> Optional<T> readTuned(Coordinate file, ReadLevel level, Function<FileTuning, T> reader) {
-        return transactions.read(level, view -> TuningRecord.read(view, file)
-                .map(any -> reader.apply(of(FileSnapshot.read(view, cache, file)))));
+        return transactions.read(
+                level,
+                view -> TuningRecord.read(view, file)
+                        .map(any -> reader.apply(of(FileSnapshot.read(view, cache, file)))));
     }
 
     static Map<String, String> parseKeys(Coordinate file, Bytes content) {

@@ -73,8 +73,9 @@ public final class FileService {
         this.listings = new ApplicationListings(reads);
         this.catalog = new CatalogReader(reads);
         this.summaries = new ApplicationSummaryCache(
-                reads, listings, environment -> listApplications(environment, ReadLevel.STALE)
-                        .names());
+                reads,
+                listings,
+                environment -> listApplications(environment, ReadLevel.STALE).names());
         this.declared = declared;
         this.secrets = secrets;
         this.secretReads = new SecretReadLog(reads, audit);

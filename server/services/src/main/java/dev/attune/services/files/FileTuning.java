@@ -43,7 +43,8 @@ public final class FileTuning {
      *
      * @param tuned the value that it replaces; null unless a policy had set that
      */
-    public record Replacement(String key, String value, @Nullable String tuned, TuningPolicy policy) {}
+    public record Replacement(
+            String key, String value, @Nullable String tuned, TuningPolicy policy) {}
 
     FileTuning(FileSnapshot snapshot, PolicyFiles policies) {
         this.snapshot = snapshot;
@@ -95,9 +96,14 @@ public final class FileTuning {
 
     private List<TunedKey> listOwned() {
         List<TunedKey> tuned = new ArrayList<>();
-        now.entries().forEach((key, entry) -> findOwner(key)
-                .ifPresent(owner -> tuned.add(new TunedKey(
-                        key, entry.declared(), entry.tuned(), owner.metadata().name(), entry.earlier()))));
+        now.entries()
+                .forEach((key, entry) -> findOwner(key)
+                        .ifPresent(owner -> tuned.add(new TunedKey(
+                                key,
+                                entry.declared(),
+                                entry.tuned(),
+                                owner.metadata().name(),
+                                entry.earlier()))));
         return tuned;
     }
 

@@ -189,8 +189,9 @@ public final class TuningRecord {
         long release = snapshot.pointer().map(Pointer::latest).orElse(0L) + 1;
         Map<String, Entry> next = new TreeMap<>(entries);
         DeclaredValues.parseKeys(file, content)
-                .forEach((key, value) ->
-                        next.computeIfPresent(key, (same, entry) -> update.apply(key, entry, current.get(key), value)
+                .forEach((key, value) -> next.computeIfPresent(
+                        key,
+                        (same, entry) -> update.apply(key, entry, current.get(key), value)
                                 .resume(current.getOrDefault(key, ""), value, release)));
         if (next.equals(entries)) return TxnAttachments.NOTHING;
         return new TxnAttachments(

@@ -106,9 +106,10 @@ public final class DependencyCheck {
                         FileKeys.pointer(new Coordinate(file.environment(), name.application(), cluster, name.file())))
                 .toList();
         List<KeyValue> found = reads.keys(pointers, ReadLevel.LINEARIZABLE);
-        return IntStream.range(0, pointers.size()).anyMatch(i -> Optional.ofNullable(found.get(i))
-                .filter(each -> !Pointer.decode(each).isDeleted())
-                .isPresent());
+        return IntStream.range(0, pointers.size())
+                .anyMatch(i -> Optional.ofNullable(found.get(i))
+                        .filter(each -> !Pointer.decode(each).isDeleted())
+                        .isPresent());
     }
 
     private Optional<String> report(List<?> files, UnaryOperator<String> describe) {

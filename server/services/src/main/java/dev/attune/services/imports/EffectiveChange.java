@@ -130,8 +130,9 @@ public final class EffectiveChange {
         Placeholders placeholders = new Placeholders(merged.keys()::get)
                 .reportMemoryTo(ExpansionLimit.forResolvedValues(NodeLimits.parsing())::count);
         Set<Value> values = new HashSet<>();
-        files.forEach(
-                (file, layer) -> EffectiveKeys.of(layer, visible::get).keys().forEach((key, value) -> {
+        files.forEach((file, layer) -> EffectiveKeys.of(layer, visible::get)
+                .keys()
+                .forEach((key, value) -> {
                     if (!wanted.test(key)) return;
                     limit.count(LayerMeter.estimateBytes(key, value));
                     values.add(new Value(

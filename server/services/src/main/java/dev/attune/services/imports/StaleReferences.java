@@ -97,9 +97,10 @@ public final class StaleReferences {
     public static void forEachReferrer(StoreView view, KeyRange files, BiConsumer<Coordinate, StoredRelease> visitor) {
         for (Coordinate any : ImportGraph.listApplications(view, files)) {
             ImportGraph graph = new ImportGraph(view, any.environment());
-            graph.files(any.application()).forEach((file, pointer) -> graph.readRelease(file, pointer.stable())
-                    .filter(StaleReferences::hasReferences)
-                    .ifPresent(release -> visitor.accept(file, release)));
+            graph.files(any.application())
+                    .forEach((file, pointer) -> graph.readRelease(file, pointer.stable())
+                            .filter(StaleReferences::hasReferences)
+                            .ifPresent(release -> visitor.accept(file, release)));
         }
     }
 

@@ -104,8 +104,8 @@ public final class InstanceAnnouncer {
         renewedMillis = monotonicMillis.getAsLong();
         return keyspace.write(new Command.GrantLease(id, LEASE_MILLIS))
                 .thenAccept(KeyspaceClient::requireDone)
-                .thenCompose(
-                        granted -> run(List.of(Operation.Put.of(InstanceSummary.nodeKey(instances.node()), Bytes.EMPTY)
+                .thenCompose(granted ->
+                        run(List.of(Operation.Put.of(InstanceSummary.nodeKey(instances.node()), Bytes.EMPTY)
                                 .withLease(id))))
                 .thenAccept(announced -> {
                     leaseId = id;

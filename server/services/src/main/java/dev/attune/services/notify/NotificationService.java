@@ -75,8 +75,10 @@ public final class NotificationService {
         caller.require(Permission.ADMIN);
         List<String> added = DestinationList.parse(origins).origins();
         return updateDestinations(
-                caller, "notify.allow", added, stored -> Stream.concat(stored.stream(), added.stream())
-                        .toList());
+                caller,
+                "notify.allow",
+                added,
+                stored -> Stream.concat(stored.stream(), added.stream()).toList());
     }
 
     /** Removes a permitted destination, and returns the remaining ones. Fails with {@code NOT_FOUND} if it is not listed. */

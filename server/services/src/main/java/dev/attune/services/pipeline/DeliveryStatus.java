@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param open null once the outcome is final
  * @param revision a revision at which the write is stored; 0 before its commit
  */
-public record DeliveryStatus(@Nullable Integer votes, String summary, @Nullable Open open, long revision) {
+public record DeliveryStatus(
+        @Nullable Integer votes, String summary, @Nullable Open open, long revision) {
     /** The status of a write that asks no instance. */
     public static final DeliveryStatus NONE = new DeliveryStatus(null, "", null, 0);
     /** The status of a checked write that no voting instance reads. */

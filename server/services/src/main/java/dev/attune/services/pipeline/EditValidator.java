@@ -375,9 +375,10 @@ final class EditValidator {
         boolean otherApplications = !one.applications().isEmpty()
                 && !other.applications().isEmpty()
                 && Collections.disjoint(one.applications(), other.applications());
-        boolean otherLabels = one.labels().entrySet().stream().anyMatch(label -> !other.labels()
-                .getOrDefault(label.getKey(), label.getValue())
-                .equals(label.getValue()));
+        boolean otherLabels = one.labels().entrySet().stream()
+                .anyMatch(label -> !other.labels()
+                        .getOrDefault(label.getKey(), label.getValue())
+                        .equals(label.getValue()));
         return other.basisPoints() > 0 && !otherApplications && !otherLabels;
     }
 

@@ -71,7 +71,10 @@ record EmergencyValues(
      */
     record Entry(String key, String digest, String author, String reason, boolean rollback) {}
 
-    private record Stored(List<Entry> entries, @Nullable List<Entry> rollbacks, @Nullable String deleter) {
+    private record Stored(
+            List<Entry> entries,
+            @Nullable List<Entry> rollbacks,
+            @Nullable String deleter) {
         static Bytes encode(List<Entry> all, @Nullable String deleter) {
             return Records.write(new Stored(
                     all.stream().filter(each -> !each.rollback).toList(),

@@ -77,8 +77,12 @@ public sealed interface FileEdit {
      * @param format the format to store in the file's settings; null to keep the setting
      * @param servedType see {@link FileSnapshot#requestedType}
      */
-    record Put(Coordinate file, long base, Bytes content, @Nullable Format format, @Nullable String servedType)
-            implements FileEdit {
+    record Put(
+            Coordinate file,
+            long base,
+            Bytes content,
+            @Nullable Format format,
+            @Nullable String servedType) implements FileEdit {
         public Put(Coordinate file, long base, Bytes content) {
             this(file, base, content, null, null);
         }
@@ -210,8 +214,11 @@ public sealed interface FileEdit {
      *
      * @param reviewed what the rule must contain; null for any content
      */
-    record ReleaseCanary(Coordinate file, String ruleName, boolean force, @Nullable Reviewed reviewed)
-            implements OfCanary {
+    record ReleaseCanary(
+            Coordinate file,
+            String ruleName,
+            boolean force,
+            @Nullable Reviewed reviewed) implements OfCanary {
         /** The content of a rule, and the release that was current, when a change was requested. */
         public record Reviewed(long base, Bytes content) {}
 

@@ -18,7 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param edited in a preview, the overlay's content with the written keys; null if they cannot be copied
  */
 public record MissedVersion(
-        Coordinate file, String rule, long release, List<String> keys, List<String> instances, @Nullable Bytes edited) {
+        Coordinate file,
+        String rule,
+        long release,
+        List<String> keys,
+        List<String> instances,
+        @Nullable Bytes edited) {
     private static final int NAMES_MAX = 3;
     private static final int NAME_LENGTH_MAX = 80;
 

@@ -135,9 +135,11 @@ final class MissedVersionFinder {
                 .map(each -> each.file().cluster())
                 .collect(Collectors.toSet());
         return fleets
-                .computeIfAbsent(file.application(), name -> instances
-                        .list(file.environment(), name, snapshot.view().level())
-                        .value())
+                .computeIfAbsent(
+                        file.application(),
+                        name -> instances
+                                .list(file.environment(), name, snapshot.view().level())
+                                .value())
                 .stream()
                 .filter(each -> each.files().isEmpty() || each.files().contains(file.file()))
                 .map(each -> each.spec().toSpec())

@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The content that an edit leads to, with its secrets encrypted. Only a batch of one keeps it parsed, because keys take much memory. */
 record NextContent(
-        Coordinate file, Format format, Bytes bytes, Set<String> suppliedSecrets, @Nullable Document parsed) {
+        Coordinate file,
+        Format format,
+        Bytes bytes,
+        Set<String> suppliedSecrets,
+        @Nullable Document parsed) {
     static NextContent of(Coordinate file, Document content, boolean keepParsed) {
         return new NextContent(
                 file, content.format(), content.bytes(), content.suppliedSecrets(), keepParsed ? content : null);

@@ -410,8 +410,9 @@ public final class ReleaseGate {
             if (metadata().has(Exemption.EMERGENCY) && (!operations.isEmpty() || plan.stopsRollout()))
                 operations.addAll(recordEmergency(metadata(), moves));
             if (!operations.isEmpty() || metadata().has(Exemption.EMERGENCY)) {
-                plan.files().forEach(each -> EmergencyValues.planRecord(each, plan.batch())
-                        .ifPresent(operations::add));
+                plan.files()
+                        .forEach(each ->
+                                EmergencyValues.planRecord(each, plan.batch()).ifPresent(operations::add));
             }
             if (isIntended() && !operations.isEmpty()) operations.addAll(recordIntent(plan));
             RollbackRecords.plan(plan, moves, rollout != 0).ifPresent(operations::add);

@@ -60,10 +60,12 @@ record ResolvedEdit(
 
     /** Returns the release of a rollout that this edit stops. The snapshot lacks its lock, but the store still has it. */
     Optional<Long> findStoppedRelease() {
-        return snapshot.pointer().flatMap(planned -> StoredPointers.read(snapshot.view(), file()).locks().stream()
-                .filter(lock -> planned.findLock(lock.rollout()).isEmpty() && lock.release() != planned.stable())
-                .map(RolloutLock::release)
-                .findFirst());
+        return snapshot.pointer()
+                .flatMap(planned -> StoredPointers.read(snapshot.view(), file()).locks().stream()
+                        .filter(lock ->
+                                planned.findLock(lock.rollout()).isEmpty() && lock.release() != planned.stable())
+                        .map(RolloutLock::release)
+                        .findFirst());
     }
 
     /** Returns whether each key that the edit changes gets its value of an earlier release. A change request can only claim that. */

@@ -43,10 +43,12 @@ public record SecretAliases(Set<String> supplied, Function<String, Optional<Byte
     UnaryOperator<String> forEdit(@Nullable Document before, @Nullable Document after, @Nullable Document current) {
         Map<Bytes, String> byPlaintext = new HashMap<>();
         Map<String, String> aliases = new HashMap<>();
-        UnaryOperator<String> alias = ciphertext -> aliases.computeIfAbsent(ciphertext, own -> plaintexts
-                .apply(own)
-                .map(plaintext -> byPlaintext.computeIfAbsent(plaintext, any -> own))
-                .orElse(own));
+        UnaryOperator<String> alias = ciphertext -> aliases.computeIfAbsent(
+                ciphertext,
+                own -> plaintexts
+                        .apply(own)
+                        .map(plaintext -> byPlaintext.computeIfAbsent(plaintext, any -> own))
+                        .orElse(own));
         Set<String> accepted =
                 Stream.concat(list(before), list(current)).map(alias).collect(Collectors.toSet());
         List<String> hidden = list(after)

@@ -155,9 +155,11 @@ final class StoppedEdits {
             if (stop.kind() == StoppedWrite.Kind.UNDO || stop.kind() == StoppedWrite.Kind.ROLLBACK) {
                 boolean known = new Transactions(store).read(level, view -> {
                     Document current = readCurrent(view, stop);
-                    return stop.forEachEdit(view, (before, after) -> new StoppedEdit(before, after, Secrets::mask)
-                            .findRepeats(current, after)
-                            .forEach(each -> names.add(each.name(file.file()))));
+                    return stop.forEachEdit(
+                            view,
+                            (before, after) -> new StoppedEdit(before, after, Secrets::mask)
+                                    .findRepeats(current, after)
+                                    .forEach(each -> names.add(each.name(file.file()))));
                 });
                 if (!known) names.add(file.file());
             }

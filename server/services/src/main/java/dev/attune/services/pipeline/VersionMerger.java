@@ -144,11 +144,13 @@ final class VersionMerger {
     /** Returns the releases with which a rollout started; empty if it admits no write. */
     private Optional<Set<FileMove>> findMoves(FileSnapshot snapshot, RolloutLock lock) {
         if (mode == Mode.EXCLUSIVE) return Optional.empty();
-        return open.computeIfAbsent(lock.rollout(), number -> parts.rollouts
-                .findOpen(snapshot.view(), snapshot.file().environment(), lock, mode == Mode.URGENT)
-                .filter(found -> replaced.containsAll(parts.rollouts.listQueued(
-                        plan.files().stream().map(PlannedEdit::snapshot).toList())))
-                .map(found -> Set.copyOf(found.files())));
+        return open.computeIfAbsent(
+                lock.rollout(),
+                number -> parts.rollouts
+                        .findOpen(snapshot.view(), snapshot.file().environment(), lock, mode == Mode.URGENT)
+                        .filter(found -> replaced.containsAll(parts.rollouts.listQueued(
+                                plan.files().stream().map(PlannedEdit::snapshot).toList())))
+                        .map(found -> Set.copyOf(found.files())));
     }
 
     /** Returns the content that an edit makes current, if there is one. */

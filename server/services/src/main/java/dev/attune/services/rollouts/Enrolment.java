@@ -109,8 +109,9 @@ final class Enrolment {
 
     /** Polls the affected instances that become the targets: those that vote, and under guards the listening ones that are needed. */
     CompletableFuture<FleetView<FleetCensus.Poll>> pollTargets(RolloutRecord record, Executor workers) {
-        var voters = queryAffected(record).thenCompose(view -> selectListeners(record, view.value(), workers)
-                .thenApply(listeners -> toTargets(view, listeners)));
+        var voters = queryAffected(record)
+                .thenCompose(view -> selectListeners(record, view.value(), workers)
+                        .thenApply(listeners -> toTargets(view, listeners)));
         if (!record.plan().restarts().isRequested()) return voters;
         // In this order, an instance that stops between the two queries is in both results instead of none.
         return voters.thenCompose(view -> directory

@@ -196,8 +196,9 @@ final class RolloutController {
 
     private void callRoll(Rollout rollout, LeaderState state, long call) {
         state.callingRoll = true;
-        enrolment.pollResponsive(rollout, call).whenComplete((poll, failure) -> host.lane()
-                .execute(() -> {
+        enrolment
+                .pollResponsive(rollout, call)
+                .whenComplete((poll, failure) -> host.lane().execute(() -> {
                     state.callingRoll = false;
                     // The next tick polls again.
                     if (failure != null) return;
@@ -334,8 +335,9 @@ final class RolloutController {
         for (RolloutId each : rollouts.all().keySet()) environments.add(each.environment());
         for (String each : environments) {
             if (!polling.add(each)) continue;
-            enrolment.pollConnected(each).whenComplete((poll, failure) -> host.lane()
-                    .execute(() -> {
+            enrolment
+                    .pollConnected(each)
+                    .whenComplete((poll, failure) -> host.lane().execute(() -> {
                         polling.remove(each);
                         if (failure == null) observed(each, poll);
                     }));
@@ -360,8 +362,9 @@ final class RolloutController {
         state.seekDue = false;
         state.soughtStep = record.step();
         state.seekingNewcomers = true;
-        enrolment.pollTargets(record, host.workers()).whenComplete((view, failure) -> host.lane()
-                .execute(() -> {
+        enrolment
+                .pollTargets(record, host.workers())
+                .whenComplete((view, failure) -> host.lane().execute(() -> {
                     seeking--;
                     state.seekingNewcomers = false;
                     Rollout rollout = rollouts.find(id);

@@ -97,12 +97,11 @@ public final class RolloutJson {
         if (plan.strategy() instanceof Strategy.Atomic atomic)
             return new RolloutInfo.Plan(name, atomic.quorum().basisPoints() / 100.0, null, null, files, restart);
         if (plan.strategy() instanceof Strategy.Progressive progressive) {
-            String undecided =
-                    switch (progressive.undecided()) {
-                        case PAUSE -> "hold";
-                        case UNDO -> "revert";
-                        case PROCEED -> ProtectedWrites.UNDECIDED;
-                    };
+            String undecided = switch (progressive.undecided()) {
+                case PAUSE -> "hold";
+                case UNDO -> "revert";
+                case PROCEED -> ProtectedWrites.UNDECIDED;
+            };
             var stages = progressive.stages().stream().map(RolloutJson::toStage).toList();
             return new RolloutInfo.Plan(name, null, undecided, stages, files, restart);
         }

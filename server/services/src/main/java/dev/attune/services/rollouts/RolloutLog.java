@@ -25,12 +25,11 @@ public final class RolloutLog {
     /** Logs the outcome of the write that a rollout has delivered, whether the coordinator or an urgent write has ended it. */
     static void logEnd(RolloutRecord ended) {
         if (!ended.kind().isWrite()) return;
-        String outcome =
-                switch (ended.phase()) {
-                    case COMMITTED -> "applied";
-                    case ABORTED -> "refused";
-                    default -> "rolled-back";
-                };
+        String outcome = switch (ended.phase()) {
+            case COMMITTED -> "applied";
+            case ABORTED -> "refused";
+            default -> "rolled-back";
+        };
         logWrite(outcome, ended.plan(), RolloutReasons.join("rollout " + ended.number(), ended.reason()));
     }
 

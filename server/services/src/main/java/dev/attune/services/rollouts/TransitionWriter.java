@@ -186,8 +186,9 @@ final class TransitionWriter {
     private KeyspaceClient.Done writeMove(
             Rollout rollout, Transition.Move move, List<Transition.Part> parts, String who) {
         MoveRecorder.Recorded recorded = new Transactions(reads)
-                .read(ReadLevel.atLeast(rollout.recordRevision()), view -> new MoveRecorder(view, rollout, move)
-                        .plan(who));
+                .read(
+                        ReadLevel.atLeast(rollout.recordRevision()),
+                        view -> new MoveRecorder(view, rollout, move).plan(who));
         RolloutRecord next = recorded.next();
         Optional<Transition.Part> ended = changes.ended(next);
         List<Transition.Part> all = new ArrayList<>(parts);

@@ -93,18 +93,20 @@ public final class VoterConnection {
 
     private Set<String> listVetoes() {
         Set<String> reasons = new HashSet<>();
-        entry.status().ifPresent(status -> status.states().forEach((file, state) -> {
-            boolean rolledBack = status.offered().getOrDefault(file, Long.MAX_VALUE) < state.release();
-            if (!state.applied() && !rolledBack) reasons.add(state.reason());
-        }));
+        entry.status()
+                .ifPresent(status -> status.states().forEach((file, state) -> {
+                    boolean rolledBack = status.offered().getOrDefault(file, Long.MAX_VALUE) < state.release();
+                    if (!state.applied() && !rolledBack) reasons.add(state.reason());
+                }));
         return Set.copyOf(reasons);
     }
 
     private List<ClientFrame.FileState> listStatuses() {
         List<ClientFrame.FileState> all = new ArrayList<>();
-        entry.status().ifPresent(status -> status.states()
-                .forEach((file, state) -> all.add(new ClientFrame.FileState(
-                        file, state.release(), state.applied(), state.reason(), state.keys()))));
+        entry.status()
+                .ifPresent(status -> status.states()
+                        .forEach((file, state) -> all.add(new ClientFrame.FileState(
+                                file, state.release(), state.applied(), state.reason(), state.keys()))));
         return all;
     }
 }

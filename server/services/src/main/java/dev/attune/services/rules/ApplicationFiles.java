@@ -103,7 +103,8 @@ final class ApplicationFiles {
 
     private Set<Coordinate> listFilesOf(String owner) {
         return listings.computeIfAbsent(
-                owner, absent -> Stream.concat(graph.files(owner).keySet().stream(), next.keySet().stream())
+                owner,
+                absent -> Stream.concat(graph.files(owner).keySet().stream(), next.keySet().stream())
                         .filter(file -> file.application().equals(owner) && exists(file))
                         .collect(Collectors.toCollection(LinkedHashSet::new)));
     }

@@ -167,10 +167,12 @@ final class ApplicationRules {
     }
 
     private Coverage coverSchema(List<Coordinate> overlays, String schema) {
-        return Coverage.count(files.addImports(overlays).stream().mapToLong(file -> files.locate(schema, file.cluster())
-                        .map(found -> schemas.compile(found, files.read(found).bytes())
-                                .countCheckedKeys(files.read(file)))
-                        .orElse(0)))
+        return Coverage.count(files.addImports(overlays).stream()
+                        .mapToLong(file -> files.locate(schema, file.cluster())
+                                .map(found -> schemas.compile(
+                                                found, files.read(found).bytes())
+                                        .countCheckedKeys(files.read(file)))
+                                .orElse(0)))
                 .orElse(Coverage.nothing("the file has no key that the schema describes."));
     }
 

@@ -106,16 +106,19 @@ public final class RuleChecker {
 
     /** Warns of the rules that the caller has just saved, if they cover nothing. */
     public void checkSaved(Principal caller, String environment, String application, Predicate<Rule> saved) {
-        runCheck(environment, application, () -> new Transactions(store)
-                        .run(view -> list(
-                                view,
-                                caller.rights(),
-                                new ForeignKeySearch(view, caller.rights()),
-                                environment,
-                                application))
-                        .stream()
-                        .filter(each -> each.coverage().isEmpty() && saved.test(each))
-                        .forEach(Rule::warn));
+        runCheck(
+                environment,
+                application,
+                () -> new Transactions(store)
+                                .run(view -> list(
+                                        view,
+                                        caller.rights(),
+                                        new ForeignKeySearch(view, caller.rights()),
+                                        environment,
+                                        application))
+                                .stream()
+                                .filter(each -> each.coverage().isEmpty() && saved.test(each))
+                                .forEach(Rule::warn));
     }
 
     /** Warns of the new rules in the saved settings of an environment, if they cover nothing. */

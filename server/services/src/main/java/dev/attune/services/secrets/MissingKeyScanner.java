@@ -71,12 +71,17 @@ public final class MissingKeyScanner {
         ValueCipher cipher = new ValueCipher(keys);
         Set<String> needed = new TreeSet<>();
         Set<String> working = new HashSet<>();
-        forEachServed(store, (file, release) -> SecretSyntax.ENCRYPTED
-                .matcher(TextFile.shown(release.release().text()))
-                .results()
-                .filter(each -> !working.contains(each.group(1)))
-                .forEach(each -> (cipher.decryptBytes(file.environment(), each).isPresent() ? working : needed)
-                        .add(each.group(1))));
+        forEachServed(
+                store,
+                (file, release) -> SecretSyntax.ENCRYPTED
+                        .matcher(TextFile.shown(release.release().text()))
+                        .results()
+                        .filter(each -> !working.contains(each.group(1)))
+                        .forEach(each -> (cipher.decryptBytes(file.environment(), each)
+                                                .isPresent()
+                                        ? working
+                                        : needed)
+                                .add(each.group(1))));
         for (KeyRange range : others)
             for (KeyValue record : store.apply(Operation.Range.of(range)))
                 SecretSyntax.ENCRYPTED

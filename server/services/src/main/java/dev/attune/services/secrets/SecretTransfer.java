@@ -73,8 +73,9 @@ public record SecretTransfer(Bytes content, Map<String, String> unset, List<Stri
                 .ifPresentOrElse(
                         keys -> keys.forEach((key, value) ->
                                 Secrets.tokens(value).forEach(secret -> names.putIfAbsent(secret, key))),
-                        () -> TextFile.shown(content).lines().forEach(line -> Secrets.tokens(line)
-                                .forEach(secret -> {
+                        () -> TextFile.shown(content)
+                                .lines()
+                                .forEach(line -> Secrets.tokens(line).forEach(secret -> {
                                     String before = line.substring(0, line.indexOf(secret))
                                             .replaceAll("[\\s\"'=:]++$", "")
                                             .strip();

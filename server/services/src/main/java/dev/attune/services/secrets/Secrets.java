@@ -151,10 +151,11 @@ public final class Secrets {
                 each -> selected.test(each) ? cipher.decryptBytes(file.environment(), each) : Optional.empty();
         if (SecretSyntax.isOneEncryptedValue(content))
             return plaintext.apply(matchWhole(content)).orElse(content);
-        return substitute(file, format, content, each -> plaintext
-                .apply(each)
-                .map(Bytes::toUtf8)
-                .orElse(each.group()));
+        return substitute(
+                file,
+                format,
+                content,
+                each -> plaintext.apply(each).map(Bytes::toUtf8).orElse(each.group()));
     }
 
     /**
@@ -178,8 +179,11 @@ public final class Secrets {
 
     private Bytes revealContentIf(Coordinate file, Format format, Bytes content, Predicate<MatchResult> readable) {
         if (SecretSyntax.isOneEncryptedValue(content)) return revealBytes(file, matchWhole(content), readable);
-        return substitute(file, format, content, encrypted -> revealBytes(file, encrypted, readable)
-                .toUtf8());
+        return substitute(
+                file,
+                format,
+                content,
+                encrypted -> revealBytes(file, encrypted, readable).toUtf8());
     }
 
     private static MatchResult matchWhole(Bytes content) {

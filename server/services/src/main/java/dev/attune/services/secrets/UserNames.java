@@ -47,8 +47,10 @@ public final class UserNames {
         Document content = Document.storedOrBinary(
                 file.file(), release.formatOf(file.file()), release.release().text(), NodeLimits.parsing());
         Map<String, String> values = new HashMap<>(release.bindings());
-        ProfileKeys.read(content).ifPresentOrElse(values::putAll, () -> NamedValue.list(content)
-                .forEach(each -> values.put(each.key(), each.value())));
+        ProfileKeys.read(content)
+                .ifPresentOrElse(
+                        values::putAll,
+                        () -> NamedValue.list(content).forEach(each -> values.put(each.key(), each.value())));
         return values;
     }
 }

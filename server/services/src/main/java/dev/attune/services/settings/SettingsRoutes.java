@@ -87,8 +87,11 @@ public final class SettingsRoutes implements Routes {
         });
         FileSettings wanted = done.after();
         if (!wanted.schema().isEmpty() || !wanted.environmentKeys().isEmpty())
-            rules.checkSaved(request.principal(), environment, application, rule -> rule.file()
-                    .equals(file));
+            rules.checkSaved(
+                    request.principal(),
+                    environment,
+                    application,
+                    rule -> rule.file().equals(file));
         return Reply.json(200, SettingsJson.toResponse(wanted))
                 .revision(done.revision())
                 .tag(EditedValue.tagOf(wanted));

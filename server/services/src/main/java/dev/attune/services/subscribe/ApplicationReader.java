@@ -88,10 +88,10 @@ final class ApplicationReader {
         return reads.async()
                 .found(own, ReadLevel.LINEARIZABLE)
                 .thenApply(found -> new Loading(found.revision(), true, held).first(application, found.keyValues()))
-                .exceptionallyCompose(
-                        noMajority -> reads.async().found(own, ReadLevel.STALE).thenApply(found -> new Loading(
-                                        found.revision(), false, held)
-                                .first(application, found.keyValues())))
+                .exceptionallyCompose(noMajority -> reads.async()
+                        .found(own, ReadLevel.STALE)
+                        .thenApply(found ->
+                                new Loading(found.revision(), false, held).first(application, found.keyValues())))
                 .thenCompose(loading -> {
                     loading.wanted.addAll(also);
                     return releases(loading);

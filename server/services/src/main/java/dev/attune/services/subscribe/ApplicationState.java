@@ -162,9 +162,10 @@ final class ApplicationState {
     /** Counts every file that is not among {@code present} as deleted at {@code at}. */
     void dropOthers(Set<Coordinate> present, long at) {
         List<Entry> gone = new ArrayList<>();
-        files.values().forEach(byCluster -> byCluster.values().forEach(entry -> {
-            if (entry.pointer != null && !present.contains(entry.file)) gone.add(Entry.deleted(entry.file, at));
-        }));
+        files.values()
+                .forEach(byCluster -> byCluster.values().forEach(entry -> {
+                    if (entry.pointer != null && !present.contains(entry.file)) gone.add(Entry.deleted(entry.file, at));
+                }));
         gone.forEach(this::put);
     }
 
@@ -177,9 +178,11 @@ final class ApplicationState {
     /** Returns the file and number of every release in the state. */
     Set<Held> held() {
         Set<Held> held = new HashSet<>();
-        files.values().forEach(byCluster -> byCluster
-                .values()
-                .forEach(entry -> entry.releases.keySet().forEach(number -> held.add(new Held(entry.file, number)))));
+        files.values()
+                .forEach(byCluster -> byCluster
+                        .values()
+                        .forEach(entry ->
+                                entry.releases.keySet().forEach(number -> held.add(new Held(entry.file, number)))));
         return held;
     }
 
@@ -197,9 +200,13 @@ final class ApplicationState {
     Set<String> applications() {
         Set<String> applications = new TreeSet<>();
         applications.add(application);
-        files.values().forEach(byCluster -> byCluster.values().forEach(entry -> entry.releases
-                .values()
-                .forEach(each -> each.imports().forEach(name -> applications.add(name.application())))));
+        files.values()
+                .forEach(byCluster -> byCluster
+                        .values()
+                        .forEach(entry -> entry.releases
+                                .values()
+                                .forEach(
+                                        each -> each.imports().forEach(name -> applications.add(name.application())))));
         return applications;
     }
 
@@ -290,11 +297,13 @@ final class ApplicationState {
 
     /** Returns whether another change is in progress in a file with this lock, or was merged into its candidate. */
     boolean sharesFile(long lock) {
-        return held.entrySet().stream().anyMatch(each -> each.getValue()
-                .pointer()
-                .findLock(lock)
-                .filter(own -> each.getValue().pointer().second() != null || isMerged(each.getKey(), own.release()))
-                .isPresent());
+        return held.entrySet().stream()
+                .anyMatch(each -> each.getValue()
+                        .pointer()
+                        .findLock(lock)
+                        .filter(own ->
+                                each.getValue().pointer().second() != null || isMerged(each.getKey(), own.release()))
+                        .isPresent());
     }
 
     private boolean isMerged(Coordinate file, long number) {

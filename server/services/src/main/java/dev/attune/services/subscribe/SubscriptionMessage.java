@@ -34,8 +34,11 @@ public sealed interface SubscriptionMessage
      * @param effect see {@link dev.attune.rollout.write.ResultInference#asked}
      * @param write for a {@code COMMIT} to a client without receipts, the id of its write; otherwise 0
      */
-    record Directed(Directive directive, @Nullable SharedUpdate update, @Nullable ReleaseEffect effect, long write)
-            implements SubscriptionMessage {
+    record Directed(
+            Directive directive,
+            @Nullable SharedUpdate update,
+            @Nullable ReleaseEffect effect,
+            long write) implements SubscriptionMessage {
 
         /** Creates a directive whose response needs no interpretation. */
         Directed(Directive directive, @Nullable SharedUpdate update) {

@@ -36,8 +36,10 @@ final class RestartRows {
                 "StartFailureService.report/2",
                 Set.of(Verb.READ),
                 ServiceMatrix.run(by -> failures.report(by, report)));
-        matrix.row("CrashService.list/3", Set.of(Verb.READ), by -> new CrashService(store, Clock.systemUTC())
-                .list(by, "prod", "orders"));
+        matrix.row(
+                "CrashService.list/3",
+                Set.of(Verb.READ),
+                by -> new CrashService(store, Clock.systemUTC()).list(by, "prod", "orders"));
         matrix.row("StartFailureService.list/3", Set.of(Verb.READ), by -> failures.list(by, "prod", "orders"));
     }
 }

@@ -234,13 +234,15 @@ final class ServicesTest {
         subscriptions(new SharedSubscriptions(store, timer));
         Set<Verb> read = Set.of(Verb.READ);
         matrix.row("InstanceRegistry.joined/4", read, by -> instances.local().joined(by, INSTANCE, Set.of(), true));
-        matrix.row("InstanceRegistry.joined/5", read, by -> instances
-                .local()
-                .joined(by, INSTANCE, Set.of(), true, "192.0.2.1"));
+        matrix.row(
+                "InstanceRegistry.joined/5",
+                read,
+                by -> instances.local().joined(by, INSTANCE, Set.of(), true, "192.0.2.1"));
         matrix.row("InstanceRegistry.follows/3", read, by -> instances.local().follows(by, INSTANCE, Set.of()));
-        matrix.row("InstanceRegistry.follows/4", read, by -> instances
-                .local()
-                .follows(by, INSTANCE, Set.of(), "192.0.2.1"));
+        matrix.row(
+                "InstanceRegistry.follows/4",
+                read,
+                by -> instances.local().follows(by, INSTANCE, Set.of(), "192.0.2.1"));
         InstanceService fleet = new InstanceService(instances, files.reader());
         fleet(fleet);
         RestartRows.addTo(matrix, reads, files.reader(), audit);
@@ -248,14 +250,22 @@ final class ServicesTest {
                 new ChangeService(reads, files.pipeline(), rollouts.service(), audit, Clock.systemUTC());
         ChangeRows.addTo(matrix, changes);
         ChangeRows.addTo(matrix, new TimeRollbackService(reads, files.pipeline(), changes, audit));
-        matrix.row("FileService.findRejection/3", Set.of(Verb.READ), by -> files.reader()
-                .findRejection(by, FILE, 1));
-        matrix.row("FileService.countCopies/3", Set.of(Verb.READ), by -> files.reader()
-                .countCopies(by, FILE, 1));
-        matrix.row("FileService.listOlderCanaries/3", Set.of(Verb.READ), by -> files.reader()
-                .listOlderCanaries(by, FILE, 1));
-        matrix.row("FileService.summarize/2", Permission.KNOWN, by -> files.reader()
-                .summarize(by, "prod"));
+        matrix.row(
+                "FileService.findRejection/3",
+                Set.of(Verb.READ),
+                by -> files.reader().findRejection(by, FILE, 1));
+        matrix.row(
+                "FileService.countCopies/3",
+                Set.of(Verb.READ),
+                by -> files.reader().countCopies(by, FILE, 1));
+        matrix.row(
+                "FileService.listOlderCanaries/3",
+                Set.of(Verb.READ),
+                by -> files.reader().listOlderCanaries(by, FILE, 1));
+        matrix.row(
+                "FileService.summarize/2",
+                Permission.KNOWN,
+                by -> files.reader().summarize(by, "prod"));
         administration(
                 new TokenService(store, Clock.systemUTC()),
                 new AuditTrail(reads, audit),
@@ -312,74 +322,127 @@ final class ServicesTest {
     private void files(FileServices files) {
         Set<Verb> release = Set.of(Verb.EDIT, Verb.RELEASE);
         matrix.row("PublishService.publish/4", release, by -> files.publisher().publish(by, FILE, TEXT, WHY));
-        matrix.row("PublishService.beginPublish/4", release, by -> files.publisher()
-                .beginPublish(by, FILE, TEXT, WHY)
-                .start(rest -> CompletableFuture.supplyAsync(rest, Runnable::run)));
+        matrix.row(
+                "PublishService.beginPublish/4",
+                release,
+                by -> files.publisher()
+                        .beginPublish(by, FILE, TEXT, WHY)
+                        .start(rest -> CompletableFuture.supplyAsync(rest, Runnable::run)));
         matrix.row("PublishService.set/5", release, by -> files.publisher().set(by, FILE, "a", "2", WHY));
-        matrix.row("PublishService.rollback/4", Set.of(Verb.ROLLBACK), by -> files.publisher()
-                .rollback(by, FILE, 1, WHY));
-        matrix.row("PublishService.editKeys/4", release, by -> files.publisher()
-                .editKeys(by, FILE, List.of(KeyEdit.set("a", "1")), WHY));
+        matrix.row(
+                "PublishService.rollback/4",
+                Set.of(Verb.ROLLBACK),
+                by -> files.publisher().rollback(by, FILE, 1, WHY));
+        matrix.row(
+                "PublishService.editKeys/4",
+                release,
+                by -> files.publisher().editKeys(by, FILE, List.of(KeyEdit.set("a", "1")), WHY));
         matrix.row("PublishService.delete/4", release, by -> files.publisher().delete(by, FILE, false, WHY));
         matrix.row("CanaryService.put/5", release, by -> files.canaries().put(by, FILE, RULE, TEXT, WHY));
         matrix.row(
                 "CanaryService.setAudience/4", release, by -> files.canaries().setAudience(by, FILE, RULE, WHY));
-        matrix.row("CanaryService.drop/4", Set.of(Verb.RELEASE), by -> files.canaries()
-                .drop(by, FILE, "canary", WHY));
-        matrix.row("CanaryService.release/5", Set.of(Verb.RELEASE), by -> files.canaries()
-                .release(by, FILE, "canary", false, WHY));
-        matrix.row("PublishService.planRotation/5", Set.of(Verb.ADMIN), ServiceMatrix.run(by -> files.publisher()
-                .planRotation(by, "prod", "orders", false, each -> {})));
+        matrix.row(
+                "CanaryService.drop/4",
+                Set.of(Verb.RELEASE),
+                by -> files.canaries().drop(by, FILE, "canary", WHY));
+        matrix.row(
+                "CanaryService.release/5",
+                Set.of(Verb.RELEASE),
+                by -> files.canaries().release(by, FILE, "canary", false, WHY));
+        matrix.row(
+                "PublishService.planRotation/5",
+                Set.of(Verb.ADMIN),
+                ServiceMatrix.run(by -> files.publisher().planRotation(by, "prod", "orders", false, each -> {})));
         Release stored = new Release(1, ReleaseKind.NORMAL, "ada", "", 0, 0, 0, "0".repeat(64), "0".repeat(32), TEXT);
-        matrix.row("PublishService.planRollback/3", Set.of(Verb.ROLLBACK), by -> files.publisher()
-                .planRollback(by, FILE, 1));
-        matrix.row("PublishService.checkRollback/4", Set.of(Verb.ROLLBACK), ServiceMatrix.run(by -> files.publisher()
-                .checkRollback(by, FILE, 1, true)));
+        matrix.row(
+                "PublishService.planRollback/3",
+                Set.of(Verb.ROLLBACK),
+                by -> files.publisher().planRollback(by, FILE, 1));
+        matrix.row(
+                "PublishService.checkRollback/4",
+                Set.of(Verb.ROLLBACK),
+                ServiceMatrix.run(by -> files.publisher().checkRollback(by, FILE, 1, true)));
         PublishResult published = new PublishResult(stored, true, 1, Set.of(), List.of(), DeliveryStatus.NONE);
-        matrix.row("PublishService.needsContentCheck/2", Permission.KNOWN, by -> files.publisher()
-                .needsContentCheck(by, published));
-        matrix.row("PublishService.checkContent/3", Permission.KNOWN, ServiceMatrix.run(by -> files.publisher()
-                .checkContent(by, FILE, published)));
-        matrix.row("FileService.reveal/4", Set.of(Verb.READ_SECRET), by -> files.reader()
-                .reveal(
-                        by,
-                        FILE,
-                        new FileView(stored, Format.YAML, new Pointer(1, 1, stored.sha256(), "a", 0, 0), 1, false),
-                        ""));
-        matrix.row("PublishService.rotate/5", Set.of(Verb.ADMIN), by -> files.publisher()
-                .rotate(by, "prod", "orders", false, WHY));
-        matrix.row("FileService.nextFormat/2", Set.of(Verb.READ), by -> files.reader()
-                .nextFormat(by, FILE));
-        matrix.row("FileService.listPublic/3", Permission.KNOWN, by -> files.reader()
-                .listPublic(by, "prod", "orders"));
+        matrix.row(
+                "PublishService.needsContentCheck/2",
+                Permission.KNOWN,
+                by -> files.publisher().needsContentCheck(by, published));
+        matrix.row(
+                "PublishService.checkContent/3",
+                Permission.KNOWN,
+                ServiceMatrix.run(by -> files.publisher().checkContent(by, FILE, published)));
+        matrix.row(
+                "FileService.reveal/4",
+                Set.of(Verb.READ_SECRET),
+                by -> files.reader()
+                        .reveal(
+                                by,
+                                FILE,
+                                new FileView(
+                                        stored, Format.YAML, new Pointer(1, 1, stored.sha256(), "a", 0, 0), 1, false),
+                                ""));
+        matrix.row(
+                "PublishService.rotate/5",
+                Set.of(Verb.ADMIN),
+                by -> files.publisher().rotate(by, "prod", "orders", false, WHY));
+        matrix.row(
+                "FileService.nextFormat/2",
+                Set.of(Verb.READ),
+                by -> files.reader().nextFormat(by, FILE));
+        matrix.row(
+                "FileService.listPublic/3",
+                Permission.KNOWN,
+                by -> files.reader().listPublic(by, "prod", "orders"));
         matrix.row("FileService.read/3", Set.of(Verb.READ), by -> files.reader().read(by, FILE, NOW));
         matrix.row("FileService.read/4", Set.of(Verb.READ), by -> files.reader().read(by, FILE, 1, NOW));
         matrix.row(
                 "FileService.sealed/3", Set.of(Verb.EDIT), by -> files.reader().sealed(by, FILE, "a"));
-        matrix.row("FileService.opened/3", Set.of(Verb.READ_SECRET), by -> files.reader()
-                .opened(by, FILE, "a"));
-        matrix.row("FileService.keys/3", Set.of(Verb.READ), by -> files.reader()
-                .keys(by, FILE, files.reader().read(by, FILE, NOW)));
-        matrix.row("FileService.keys/4", Set.of(Verb.READ), by -> files.reader()
-                .keys(by, FILE, Format.of(FILE.file()), TEXT));
-        matrix.row("FileService.difference/5", Set.of(Verb.READ), by -> files.reader()
-                .difference(by, FILE, 0, 0, NOW));
-        matrix.row("FileService.history/6", Set.of(Verb.READ), by -> files.reader()
-                .history(by, FILE, 0, 10, NOW, whole -> whole));
-        matrix.row("FileService.tunedKeys/2", Set.of(Verb.READ), by -> files.reader()
-                .tunedKeys(by, FILE));
-        matrix.row("PublishService.previewMissed/3", Set.of(Verb.READ), by -> files.publisher()
-                .previewMissed(by, FILE, TEXT));
-        matrix.row("PublishService.check/4", Set.of(Verb.EDIT), by -> files.publisher()
-                .check(by, FILE, TEXT, 0));
+        matrix.row(
+                "FileService.opened/3",
+                Set.of(Verb.READ_SECRET),
+                by -> files.reader().opened(by, FILE, "a"));
+        matrix.row(
+                "FileService.keys/3",
+                Set.of(Verb.READ),
+                by -> files.reader().keys(by, FILE, files.reader().read(by, FILE, NOW)));
+        matrix.row(
+                "FileService.keys/4",
+                Set.of(Verb.READ),
+                by -> files.reader().keys(by, FILE, Format.of(FILE.file()), TEXT));
+        matrix.row(
+                "FileService.difference/5",
+                Set.of(Verb.READ),
+                by -> files.reader().difference(by, FILE, 0, 0, NOW));
+        matrix.row(
+                "FileService.history/6",
+                Set.of(Verb.READ),
+                by -> files.reader().history(by, FILE, 0, 10, NOW, whole -> whole));
+        matrix.row(
+                "FileService.tunedKeys/2",
+                Set.of(Verb.READ),
+                by -> files.reader().tunedKeys(by, FILE));
+        matrix.row(
+                "PublishService.previewMissed/3",
+                Set.of(Verb.READ),
+                by -> files.publisher().previewMissed(by, FILE, TEXT));
+        matrix.row(
+                "PublishService.check/4",
+                Set.of(Verb.EDIT),
+                by -> files.publisher().check(by, FILE, TEXT, 0));
         matrix.row("FileService.list/5", Permission.KNOWN, by -> files.reader().list(by, "prod", null, 10, NOW));
-        matrix.row("FileService.listDeleted/4", Permission.KNOWN, by -> files.reader()
-                .listDeleted(by, "prod", "orders", NOW));
+        matrix.row(
+                "FileService.listDeleted/4",
+                Permission.KNOWN,
+                by -> files.reader().listDeleted(by, "prod", "orders", NOW));
         matrix.row("FileService.list/4", Permission.KNOWN, by -> files.reader().list(by, "prod", "orders", NOW));
-        matrix.row("FileService.environments/2", Permission.KNOWN, by -> files.reader()
-                .environments(by, NOW));
-        matrix.row("FileService.applications/3", Permission.KNOWN, by -> files.reader()
-                .applications(by, "prod", NOW));
+        matrix.row(
+                "FileService.environments/2",
+                Permission.KNOWN,
+                by -> files.reader().environments(by, NOW));
+        matrix.row(
+                "FileService.applications/3",
+                Permission.KNOWN,
+                by -> files.reader().applications(by, "prod", NOW));
     }
 
     private void settings(SettingsService settings) {

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 final class StoredPlanTest {
     @Test
     void storedPlan_isWrittenBackUnchanged() {
-        Bytes stored = Bytes.utf8(
-                """
+        Bytes stored = Bytes.utf8("""
                 {"rollout":{"strategy":"progressive","stages":[{"count":1}]},"atMillis":5,"authorMayRelease":true,"scheduled":null}""");
 
         assertThat(Json.tree(Records.write(Records.read(stored, ReleasePlan.class))))

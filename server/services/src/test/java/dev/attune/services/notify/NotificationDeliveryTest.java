@@ -459,8 +459,11 @@ final class NotificationDeliveryTest {
 
         other.respond(200, "{\"errcode\":0}");
 
-        runUntil(100, () -> log().stream()
-                .anyMatch(each -> each.channel().equals("chat") && each.state().equals("delivered")));
+        runUntil(
+                100,
+                () -> log().stream()
+                        .anyMatch(each ->
+                                each.channel().equals("chat") && each.state().equals("delivered")));
     }
 
     @Test
@@ -523,8 +526,10 @@ final class NotificationDeliveryTest {
                                 == DeliveryDispatcher.PENDING_MAX);
 
         receiver.respond(204, "");
-        runUntil(100, () -> keys.range(NotificationKeys.queue("prod", "hook"), ReadLevel.STALE)
-                .isEmpty());
+        runUntil(
+                100,
+                () -> keys.range(NotificationKeys.queue("prod", "hook"), ReadLevel.STALE)
+                        .isEmpty());
 
         assertThat(messages(receiver)).contains("n1005", "n" + last);
         assertThat(log()).hasSize(DeliveryLog.ENTRIES_MAX);

@@ -83,10 +83,7 @@ final class ReleaseGateTest extends InMemoryServerFixture {
         callOk("PUT", env + shared, "pool.max=1\nunlisted=1");
         callOk("PUT", env + shared + "/settings", "{\"public\": true}");
         callOk("PUT", env + own, importing);
-        callOk(
-                "PUT",
-                env + APP + "/files/s.json",
-                """
+        callOk("PUT", env + APP + "/files/s.json", """
                 {"additionalProperties": false, "required": ["pool"],
                  "properties": {"attune": {}, "pool": {"properties": {"max": {"type": "integer", "maximum": 10}}}}}""");
         callOk("PUT", env + own + "/settings", "{\"schema\": \"s.json\"}");

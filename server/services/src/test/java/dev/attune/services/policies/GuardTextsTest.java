@@ -12,8 +12,7 @@ class GuardTextsTest {
     @Test
     void guards_areReadBackAsTheyWere() {
         PolicyReader reader = new PolicyReader(new Language());
-        List<GuardSpec> guards = reader.guards(
-                """
+        List<GuardSpec> guards = reader.guards("""
                 guards:
                   - {name: p95, expr: 'quantile(0.95, latency{uri="/a b"}, 1m)', margin: 10%, critical: true, limit: 2}
                   - {name: errors, counts: ['failed_total{code=~"5.."}', requests_total], worse: up, margin: 50%}

@@ -41,10 +41,12 @@ final class ProblemMonitorTest {
 
     /** Runs rounds while these members are down, and returns the metrics of all rounds. */
     private String run(int seconds, String... down) {
-        sources.add("members", now -> Stream.of(down)
-                .map(id -> new OpenProblem(
-                        ProblemScope.CLUSTER, Finding.problem("member-silent", id, "down at " + now, "")))
-                .toList());
+        sources.add(
+                "members",
+                now -> Stream.of(down)
+                        .map(id -> new OpenProblem(
+                                ProblemScope.CLUSTER, Finding.problem("member-silent", id, "down at " + now, "")))
+                        .toList());
         MetricsText metrics = new MetricsText();
         for (int i = 0; i < seconds; i += 5) {
             nowMillis += 5_000;

@@ -167,13 +167,12 @@ public final class SteppedRollouts {
                     PhaseDirectives.of(record, each.getKey(), each.getValue().progress());
             if (asked.isEmpty()) continue;
             boolean refused = refuses.test(record.number(), each.getKey().id());
-            InstanceState state =
-                    switch (asked.get()) {
-                        case PREPARE, DRY_RUN -> refused ? InstanceState.REJECTED : InstanceState.ACCEPTED;
-                        case STAGE -> InstanceState.PREPARED;
-                        case COMMIT, RESTART, CONFIRM -> refused ? InstanceState.FAILED : InstanceState.APPLIED;
-                        case ABORT, REVERT -> InstanceState.REVERTED;
-                    };
+            InstanceState state = switch (asked.get()) {
+                case PREPARE, DRY_RUN -> refused ? InstanceState.REJECTED : InstanceState.ACCEPTED;
+                case STAGE -> InstanceState.PREPARED;
+                case COMMIT, RESTART, CONFIRM -> refused ? InstanceState.FAILED : InstanceState.APPLIED;
+                case ABORT, REVERT -> InstanceState.REVERTED;
+            };
             run(Operation.Put.of(
                     RolloutKeys.instance(record.environment(), record.number(), each.getKey()),
                     RolloutRecordCodec.encode(new InstanceProgress(state, "", record.step(), clock.millis())

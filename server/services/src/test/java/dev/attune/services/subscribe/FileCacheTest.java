@@ -89,8 +89,9 @@ final class FileCacheTest {
         for (int round = 0; round < 2; round++)
             for (int app = 0; app < 4; app++) {
                 SharedUpdate update = (SharedUpdate) first("app" + app, Set.of());
-                assertThat(update.update().files()).hasSize(3).allSatisfy(file -> assertThat(file.keys())
-                        .hasSize(KEYS));
+                assertThat(update.update().files())
+                        .hasSize(3)
+                        .allSatisfy(file -> assertThat(file.keys()).hasSize(KEYS));
                 assertThat(update.update().files().get(2).keys()).containsEntry("key7", "app" + app + "-2");
                 assertThat(share.used()).isLessThanOrEqualTo(LIMIT);
             }
@@ -152,8 +153,9 @@ final class FileCacheTest {
 
         await().atMost(Duration.ofMinutes(1)).until(() -> sink.count() == 3);
         assertThat(exclusive).containsExactly(false, true, true);
-        assertThat(sink.update(1).files()).hasSize(21).allSatisfy(file -> assertThat(file.keys())
-                .containsValue(value));
+        assertThat(sink.update(1).files())
+                .hasSize(21)
+                .allSatisfy(file -> assertThat(file.keys()).containsValue(value));
         assertThat(sink.messages().get(2)).isInstanceOf(SubscriptionMessage.Directed.class);
         assertThat(subscriptions
                         .effective(ADA, instance, all -> CompletableFuture.completedFuture(LargeWork.isExclusive()))
@@ -189,8 +191,9 @@ final class FileCacheTest {
         Reservation others =
                 memory.subscriptions().reserve(memory.subscriptions().limit());
         assertThat(first("app", Set.of()))
-                .isInstanceOfSatisfying(SubscriptionMessage.Ended.class, ended -> assertThat(ended.message())
-                        .contains("memory for connections"));
+                .isInstanceOfSatisfying(
+                        SubscriptionMessage.Ended.class,
+                        ended -> assertThat(ended.message()).contains("memory for connections"));
 
         others.resize(0);
         RecordingSink sink = new RecordingSink();

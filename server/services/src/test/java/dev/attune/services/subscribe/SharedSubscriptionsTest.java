@@ -87,10 +87,7 @@ final class SharedSubscriptionsTest {
     @Test
     void aPolicyFile_isDeliveredOnlyByName() {
         publish("default", "a.yaml", "x: 1\n");
-        publish(
-                "default",
-                "a.policy",
-                """
+        publish("default", "a.policy", """
                 kind: RolloutPolicy
                 metadata: {name: careful, app: orders}
                 spec: {match: {keys: [y]}, stages: [1, 100%]}
@@ -193,8 +190,9 @@ final class SharedSubscriptionsTest {
         put("orders", "base.yaml", "x: 5\n");
         await().until(() -> sink.count() == 2);
 
-        assertThat(sink.update(1).files()).hasSize(3).allMatch(each -> Map.of("x", "5")
-                .equals(each.keys()));
+        assertThat(sink.update(1).files())
+                .hasSize(3)
+                .allMatch(each -> Map.of("x", "5").equals(each.keys()));
     }
 
     @Test
@@ -401,8 +399,9 @@ final class SharedSubscriptionsTest {
 
         await().until(() -> sink.count() == 1);
         assertThat(sink.messages().get(0))
-                .isInstanceOfSatisfying(SubscriptionMessage.Ended.class, ended -> assertThat(ended.code())
-                        .isEqualTo(ErrorCode.FUTURE_REVISION));
+                .isInstanceOfSatisfying(
+                        SubscriptionMessage.Ended.class,
+                        ended -> assertThat(ended.code()).isEqualTo(ErrorCode.FUTURE_REVISION));
         await().until(() -> !later.isEmpty());
         later.remove().run();
         await().until(() -> keyspace.watchCount() == 0);
@@ -536,8 +535,9 @@ final class SharedSubscriptionsTest {
         await().until(() -> plain.count() > 0 && overlay.count() > 0);
 
         assertThat(sinks).hasSize(100);
-        await().untilAsserted(() -> assertThat(sinks).as("seed %d", seed).allSatisfy(sink -> assertThat(sink.config())
-                .isIn(plain.config(), overlay.config())));
+        await().untilAsserted(() -> assertThat(sinks)
+                .as("seed %d", seed)
+                .allSatisfy(sink -> assertThat(sink.config()).isIn(plain.config(), overlay.config())));
         assertThat(plain.config()).hasSize(4);
     }
 

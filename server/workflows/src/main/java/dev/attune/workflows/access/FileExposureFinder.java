@@ -104,8 +104,9 @@ final class FileExposureFinder {
                 for (FileName each : listImports(file, content))
                     links.add(new Link(file, Optional.of(each), "", "", false));
             for (var part : content.documents())
-                part.keys().forEach((alias, value) -> Placeholders.in(value)
-                        .forEach(each -> addPlaceholder(file, alias, each.name(), references)));
+                part.keys()
+                        .forEach((alias, value) -> Placeholders.in(value)
+                                .forEach(each -> addPlaceholder(file, alias, each.name(), references)));
         });
     }
 

@@ -143,8 +143,10 @@ final class ApplyDryRun {
     private void endRollouts(Coordinate file) {
         preparer.findPointerAfterStops(file).ifPresent(pointer -> {
             List<Operation> writes = new Transactions(new KeyspaceClient(keyspace))
-                    .read(ReadLevel.STALE, view -> StoredPointers.planMove(view, file, pointer, metadata.timeMillis())
-                            .writes());
+                    .read(
+                            ReadLevel.STALE,
+                            view -> StoredPointers.planMove(view, file, pointer, metadata.timeMillis())
+                                    .writes());
             Futures.await(keyspace.write(new Command.Mutate(null, new Operation.Txn(List.of(), writes, List.of()))));
         });
     }

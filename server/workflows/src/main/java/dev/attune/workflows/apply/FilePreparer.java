@@ -269,7 +269,10 @@ final class FilePreparer {
      * @param merged the content without the tuned values; null if the source has exactly the current content
      */
     private record Resolved(
-            Bytes content, @Nullable Document merged, SecretTransfer transfer, @Nullable SourceMerge merge) {}
+            Bytes content,
+            @Nullable Document merged,
+            SecretTransfer transfer,
+            @Nullable SourceMerge merge) {}
 
     private Resolved resolve(DesiredFile desired, Stored stored, Format format, SecretMatcher matcher) {
         Coordinate file = stored.file;

@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param after the file with the rollout; null if the rollout deletes it
  */
 public record FileRollout(
-        long number, Phase phase, Coordinate file, @Nullable StoredRelease before, @Nullable StoredRelease after) {
+        long number,
+        Phase phase,
+        Coordinate file,
+        @Nullable StoredRelease before,
+        @Nullable StoredRelease after) {
     /** Returns the content that the rollout delivers; empty for a deletion. */
     Bytes text() {
         return after == null ? Bytes.EMPTY : after.release().text();

@@ -30,8 +30,11 @@ record ManagedFile(
         String origin,
         String author,
         List<String> secrets,
+
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> ciphers,
+
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable Map<String, Value> values,
+
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Submission submission,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean listed) {
     static final ManagedFile NONE = new ManagedFile("", "", "", List.of(), null, null, null, false);
@@ -52,9 +55,12 @@ record ManagedFile(
     record Submission(
             String change,
             long applied,
+
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, Value> before,
+
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long plannedBefore,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) long planned,
+
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> earlier) {
         /** Makes a release the base, with the values of the record. */
         static Submission none(long release) {
@@ -70,7 +76,10 @@ record ManagedFile(
      * @param author who supplied the secrets; null for the author of the record
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Value(String encrypted, @Nullable String digest, @Nullable String author) {}
+    record Value(
+            String encrypted,
+            @Nullable String digest,
+            @Nullable String author) {}
 
     ManagedFile {
         if (origin.length() > ORIGIN_LENGTH_MAX)

@@ -136,9 +136,10 @@ final class SecretMatcher {
         Map<Bytes, Deque<String>> byPlaintext = new HashMap<>();
         for (String each : ciphertexts(stored))
             if (!givenEncrypted.contains(each) && mayCompare(each))
-                decrypt(each).ifPresent(plaintext -> byPlaintext
-                        .computeIfAbsent(plaintext, key -> new ArrayDeque<>())
-                        .add(each));
+                decrypt(each)
+                        .ifPresent(plaintext -> byPlaintext
+                                .computeIfAbsent(plaintext, key -> new ArrayDeque<>())
+                                .add(each));
         TextFile decoded = Documents.read(content);
         return decoded.encoded(SecretSyntax.ENCRYPTED
                 .matcher(decoded.text())

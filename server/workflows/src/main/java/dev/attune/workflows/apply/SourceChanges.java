@@ -108,9 +108,11 @@ final class SourceChanges {
     /** Reviewers must see what the diff does not show. */
     private String addWarnings(String message, List<PreparedFile> files) {
         String warnings = Stream.concat(
-                        files.stream().flatMap(each -> each.listWarnings().stream()
-                                .map(warning ->
-                                        warning.about(each.desired().path()).message())),
+                        files.stream()
+                                .flatMap(each -> each.listWarnings().stream()
+                                        .map(warning -> warning.about(
+                                                        each.desired().path())
+                                                .message())),
                         files.stream().flatMap(each -> ManualEdits.describeOverwritten(store, each).stream()))
                 .collect(Collectors.joining("\n"));
         return warnings.isEmpty()

@@ -51,7 +51,10 @@ final class SourceMerge {
      * @param secret the value if it has secrets; otherwise empty
      * @param author who supplied those secrets; null if unknown
      */
-    private record Known(@Nullable String digest, String secret, @Nullable String author) {
+    private record Known(
+            @Nullable String digest,
+            String secret,
+            @Nullable String author) {
         static Known of(@Nullable String value, @Nullable String author) {
             return new Known(toDigest(value), value != null && hasSecret(value) ? value : "", author);
         }

@@ -139,9 +139,10 @@ public final class BakeRunner {
         checkpoints.forEach((application, each) -> {
             if (!each.writes().isEmpty())
                 bakes.put(application, ApplicationBake.resume(application, context, each, nowMillis));
-            each.writes().forEach(write -> usersByWrite
-                    .computeIfAbsent(write, none -> new ArrayList<>())
-                    .add(application));
+            each.writes()
+                    .forEach(write -> usersByWrite
+                            .computeIfAbsent(write, none -> new ArrayList<>())
+                            .add(application));
         });
         for (HarmReport open : OpenHarm.list(store, HarmReport.ALL, ReadLevel.STALE)) {
             List<TracedWrite> suspects = open.suspects().stream()

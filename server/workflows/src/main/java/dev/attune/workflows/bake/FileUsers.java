@@ -25,8 +25,10 @@ final class FileUsers {
         // A file without settings is private.
         return view.get(FileSettings.key(file.environment(), file.application(), file.file()))
                         .isPresent()
-                && used.computeIfAbsent(application, name -> graph.findUsedBy(name, (any, pointer) -> pointer.served())
-                                .keySet())
+                && used.computeIfAbsent(
+                                application,
+                                name -> graph.findUsedBy(name, (any, pointer) -> pointer.served())
+                                        .keySet())
                         .contains(file);
     }
 }

@@ -123,17 +123,22 @@ public final class CatalogService {
 
     public CatalogSettings putSettings(Principal caller, CatalogSettings settings) {
         caller.require(Permission.ADMIN);
-        new Transactions(store).run(view -> EditedValue.read(
-                        view,
-                        CatalogEntry.ROOT,
-                        stored -> new CatalogSettings(
-                                Records.read(stored, CatalogEntry.class).strict()),
-                        new CatalogSettings(false))
-                .commit(
-                        Operation.Put.of(
-                                CatalogEntry.ROOT, Records.write(new CatalogEntry("", "", settings.strict(), false))),
-                        audit.record(
-                                caller.name(), "catalog.settings", "environments", "strict: " + settings.strict())));
+        new Transactions(store)
+                .run(view -> EditedValue.read(
+                                view,
+                                CatalogEntry.ROOT,
+                                stored -> new CatalogSettings(
+                                        Records.read(stored, CatalogEntry.class).strict()),
+                                new CatalogSettings(false))
+                        .commit(
+                                Operation.Put.of(
+                                        CatalogEntry.ROOT,
+                                        Records.write(new CatalogEntry("", "", settings.strict(), false))),
+                                audit.record(
+                                        caller.name(),
+                                        "catalog.settings",
+                                        "environments",
+                                        "strict: " + settings.strict())));
         return settings;
     }
 

@@ -26,8 +26,12 @@ public final class ReleaseChanges {
     public String find(String environment, Release release) {
         // Most releases need no search of the audit log.
         return ChangeSuffix.findCandidate(release.message())
-                .map(candidate -> byRevision.computeIfAbsent(release.revision(), revision -> new Transactions(store)
-                        .read(ReadLevel.atLeast(revision), view -> read(view, environment, revision, candidate))))
+                .map(candidate -> byRevision.computeIfAbsent(
+                        release.revision(),
+                        revision -> new Transactions(store)
+                                .read(
+                                        ReadLevel.atLeast(revision),
+                                        view -> read(view, environment, revision, candidate))))
                 .orElse("");
     }
 

@@ -65,7 +65,12 @@ public final class RepeatService {
      * @param rule null unless it set a canary rule
      */
     private record Original(
-            String name, String author, String message, String change, List<FileMove> moves, @Nullable RuleStep rule) {}
+            String name,
+            String author,
+            String message,
+            String change,
+            List<FileMove> moves,
+            @Nullable RuleStep rule) {}
 
     public RepeatService(
             KeyspaceClient store,

@@ -59,10 +59,14 @@ final class WriteFinder {
         Predicate<AuditedWrite> counts = each -> affects(each, file) && selected.test(each);
         String label = WriteLabels.ofFile(file);
         // A rollout that began earlier may have ended later.
-        return scan(label, Long.MAX_VALUE, 0).filter(counts).findFirst().map(newest -> scan(
-                        label, newest.revision(), results.findEarliestStart(newest.timeMillis()))
-                .filter(each -> each.rollout() > 0 && counts.test(each))
-                .reduce(newest, (last, each) -> findEffectRevision(each) > findEffectRevision(last) ? each : last));
+        return scan(label, Long.MAX_VALUE, 0)
+                .filter(counts)
+                .findFirst()
+                .map(newest -> scan(label, newest.revision(), results.findEarliestStart(newest.timeMillis()))
+                        .filter(each -> each.rollout() > 0 && counts.test(each))
+                        .reduce(
+                                newest,
+                                (last, each) -> findEffectRevision(each) > findEffectRevision(last) ? each : last));
     }
 
     private long findEffectRevision(AuditedWrite write) {

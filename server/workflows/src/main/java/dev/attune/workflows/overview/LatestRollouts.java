@@ -12,8 +12,9 @@ final class LatestRollouts {
     private List<RolloutRecord> latest = List.of();
 
     synchronized void addEnded(List<RolloutRecord> rollouts) {
-        latest = Stream.concat(latest.stream(), rollouts.stream().filter(each -> each.phase()
-                        .isEnd()))
+        latest = Stream.concat(
+                        latest.stream(),
+                        rollouts.stream().filter(each -> each.phase().isEnd()))
                 .sorted(Comparator.comparingLong(
                                 (RolloutRecord each) -> each.times().createdMillis())
                         .reversed())

@@ -66,8 +66,9 @@ public final class UnsetSecrets {
                         .toList();
         List<Long> changes = store.findLastChanges(applications, revision);
         Map<Coordinate, List<String>> keys = new LinkedHashMap<>(old.keys);
-        keys.keySet().removeIf(file -> store.one(FileKeys.pointer(file), ReadLevel.STALE)
-                .isEmpty());
+        keys.keySet()
+                .removeIf(file ->
+                        store.one(FileKeys.pointer(file), ReadLevel.STALE).isEmpty());
         for (int i = 0; i < applications.size(); i++) {
             if (changes.get(i) <= old.revision) continue;
             store.each(applications.get(i), Integer.MAX_VALUE, ReadLevel.STALE, pointer -> {

@@ -86,8 +86,9 @@ final class ReleaseAuthors {
     /** A promoted key can stand for a whole list or flag. */
     private static boolean differs(String key, NavigableMap<String, String> one, NavigableMap<String, String> other) {
         return !Objects.equals(one.get(key), other.get(key))
-                || Stream.of(key + ".", key + "[").anyMatch(prefix -> !one.subMap(prefix, prefix + Character.MAX_VALUE)
-                        .equals(other.subMap(prefix, prefix + Character.MAX_VALUE)));
+                || Stream.of(key + ".", key + "[")
+                        .anyMatch(prefix -> !one.subMap(prefix, prefix + Character.MAX_VALUE)
+                                .equals(other.subMap(prefix, prefix + Character.MAX_VALUE)));
     }
 
     /** The release of a change names the person who released it, so the authors of the change count instead. */

@@ -116,10 +116,8 @@ final class BakeIncidentTest {
     }
 
     private long setFlag(String variant) {
-        String flags =
-                """
-                {"flags": {"open": {"state": "ENABLED", "variants": {"on": true, "off": false}, "defaultVariant": "%s"}}}"""
-                        .formatted(variant);
+        String flags = """
+                {"flags": {"open": {"state": "ENABLED", "variants": {"on": true, "off": false}, "defaultVariant": "%s"}}}""".formatted(variant);
         return leader.files
                 .publish(ADA, new Coordinate("prod", "orders", "default", "flags.json"), Bytes.utf8(flags), WHY)
                 .revision();

@@ -23,8 +23,7 @@ final class PoolService implements AutoCloseable {
      * Like a suggested policy, it leaves a fifth of the database's connections to other clients. The hourly limit is the only default
      * that does not follow the metric step.
      */
-    private static final String POLICY =
-            """
+    private static final String POLICY = """
             kind: TuningPolicy
             metadata: {name: pool, app: shop}
             spec: {preset: connection-pool, mode: auto, envelope: [2, 40], total: 50, limits: {perHour: %s}}

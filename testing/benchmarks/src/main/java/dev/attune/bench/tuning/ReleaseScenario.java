@@ -17,8 +17,7 @@ final class ReleaseScenario {
     private static final int STAGE_SECONDS = 90;
     private static final int LIMIT_SECONDS = 600;
     private static final String CONTENT = GuardedInstance.FLAG + ": true\nharm: %s\nsequence: %s\n";
-    private static final String FLAG_POLICY =
-            """
+    private static final String FLAG_POLICY = """
             kind: TuningPolicy
             metadata: {name: flag, app: shop}
             spec: {preset: flag-off, mode: auto, key: recommendations.enabled}

@@ -16,8 +16,7 @@ record ShopDatabase(PostgresServer server, String role) {
     /** Takes the duration without contention in seconds, and the capacity in concurrent queries. */
     static final String QUERY = "select place_order(?, ?)";
 
-    private static final String SCHEMA =
-            """
+    private static final String SCHEMA = """
             create role %1$s login password '%2$s' connection limit %3$s;
             create schema authorization %1$s;
             set role %1$s;

@@ -183,12 +183,11 @@ public final class Campaign implements Callable<Integer> {
         boolean compiler = MachineCapabilities.hasCompiler();
         Set<ProcessFaultKind> possible = EnumSet.noneOf(ProcessFaultKind.class);
         for (ProcessFaultKind each : faults == null ? EnumSet.allOf(ProcessFaultKind.class) : faults) {
-            String missing =
-                    switch (each.needs()) {
-                        case NOTHING -> "";
-                        case NAMESPACES -> loopback ? "not possible with --loopback" : "";
-                        case COMPILER -> compiler ? "" : "cc is missing: apt-get install gcc libc6-dev";
-                    };
+            String missing = switch (each.needs()) {
+                case NOTHING -> "";
+                case NAMESPACES -> loopback ? "not possible with --loopback" : "";
+                case COMPILER -> compiler ? "" : "cc is missing: apt-get install gcc libc6-dev";
+            };
             if (missing.isEmpty()) possible.add(each);
             else say("without " + each + ": " + missing);
         }

@@ -48,9 +48,9 @@ class ProtocolsTest {
     static final ArchRule protocols_do_not_reach_behind_the_services = noClasses()
             .that(DescribedPredicate.describe("speak a protocol", ProtocolsTest::isProtocol))
             .should()
-            .dependOnClassesThat(
-                    DescribedPredicate.describe("lie behind the services", type -> BEHIND_THE_SERVICES.stream()
-                            .anyMatch(type::isEquivalentTo)));
+            .dependOnClassesThat(DescribedPredicate.describe(
+                    "lie behind the services",
+                    type -> BEHIND_THE_SERVICES.stream().anyMatch(type::isEquivalentTo)));
 
     private static boolean isProtocol(JavaClass type) {
         String home = type.getPackageName();

@@ -113,11 +113,7 @@ final class AccessControlTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             GET    | /kv/own/a            | ""  | 20
             PUT    | /kv/own/b            | x   | 20
             GET    | /kv?prefix=shared/   | ""  | 20
@@ -138,8 +134,10 @@ final class AccessControlTest {
     }
 
     private static void assertDenied(CompletableFuture<?> call) {
-        assertThatThrownBy(call::join).cause().isInstanceOfSatisfying(AttuneException.class, e -> assertThat(e.code())
-                .isEqualTo(ErrorCode.PERMISSION_DENIED));
+        assertThatThrownBy(call::join)
+                .cause()
+                .isInstanceOfSatisfying(
+                        AttuneException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.PERMISSION_DENIED));
     }
 
     private AttuneClient client(String token) {

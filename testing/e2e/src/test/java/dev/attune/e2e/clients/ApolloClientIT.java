@@ -133,10 +133,7 @@ final class ApolloClientIT {
             assertThat(withTheNewValue(centre)).isEmpty();
             await().atMost(LONG).until(() -> centre.instances("orders").contains("apollo:192.0.2.9"));
 
-            centre.call(
-                    "POST",
-                    "/api/v1/envs/prod/rollouts",
-                    """
+            centre.call("POST", "/api/v1/envs/prod/rollouts", """
                     {"strategy": "progressive", "stages": [{"count": 1, "seconds": 600}, {"percent": 50, "seconds": 600}],
                      "files": [{"application": "orders", "file": "application.properties", "text": "greeting=new"}]}""");
             List<Integer> first = await().atMost(LONG).until(() -> withTheNewValue(centre), some -> !some.isEmpty());

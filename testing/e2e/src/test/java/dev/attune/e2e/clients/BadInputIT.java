@@ -239,10 +239,7 @@ final class BadInputIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             nacos       | POST | /nacos/v1/cs/configs/listener | Listening-Configs=absent%02waiting%02%01
             apollo      | GET  | /notifications/v2?appId=waiting&notifications=[{"namespaceName":"absent"}] | ''
             consul      | GET  | /v1/kv/quiet?index=REVISION | ''

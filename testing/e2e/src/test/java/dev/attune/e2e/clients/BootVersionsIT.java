@@ -37,8 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class BootVersionsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String BOOT = "org.springframework.boot:spring-boot-";
-    private static final String LOGBACK =
-            """
+    private static final String LOGBACK = """
             <configuration>
               <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
                 <encoder><pattern>released-pattern %level %msg%n</pattern></encoder>

@@ -52,11 +52,12 @@ final class GeneratedClientIT {
                 .json("GET", "/openapi.json", "")
                 .required("paths");
 
-        assertThat(paths.findParents("operationId")).isNotEmpty().allSatisfy(operation -> assertThat(
-                        operation.path("responses").fieldNames())
-                .toIterable()
-                .as(operation.path("operationId").asText())
-                .anyMatch(status -> !status.equals("default")));
+        assertThat(paths.findParents("operationId"))
+                .isNotEmpty()
+                .allSatisfy(operation -> assertThat(operation.path("responses").fieldNames())
+                        .toIterable()
+                        .as(operation.path("operationId").asText())
+                        .anyMatch(status -> !status.equals("default")));
     }
 
     @Test

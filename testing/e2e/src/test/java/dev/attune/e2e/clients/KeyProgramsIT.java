@@ -158,9 +158,13 @@ final class KeyProgramsIT {
     }
 
     private static void awaitMembers(Callable<Boolean> condition, PatroniMember... members) {
-        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> assertThat(condition.call())
-                .as("%s", Stream.of(members).map(PatroniMember::lastLines).toList())
-                .isTrue());
+        await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> assertThat(condition.call())
+                        .as(
+                                "%s",
+                                Stream.of(members).map(PatroniMember::lastLines).toList())
+                        .isTrue());
     }
 
     @ParameterizedTest
@@ -173,8 +177,7 @@ final class KeyProgramsIT {
                         .formatted(etcd, node.token())
                 : "address = '%s' token = '%s' disable_registration = 'true'".formatted(consul, node.token());
         Path configuration = Files.writeString(
-                directory.resolve("vault.hcl"),
-                """
+                directory.resolve("vault.hcl"), """
                 storage "%1$s" {
                   %2$s
                 }
@@ -186,8 +189,7 @@ final class KeyProgramsIT {
                 disable_clustering = true
                 disable_mlock = true
                 disable_cache = true
-                """
-                        .formatted(storage, settings.replace('\'', '"'), address));
+                """.formatted(storage, settings.replace('\'', '"'), address));
         try (RunningProcess vault = ProcessLauncher.of("vault", "server", "-config=" + configuration)
                 .cleanEnvironment()
                 .environment("HOME", directory.toString())
@@ -196,9 +198,10 @@ final class KeyProgramsIT {
             RestClient api = RestClient.of(address).withTimeout(TIMEOUT);
             JsonNode keys = api.json("PUT", "/v1/sys/init", "{\"secret_shares\":1,\"secret_threshold\":1}");
             api.call("PUT", "/v1/sys/unseal", "{\"key\":" + keys.at("/keys/0") + "}");
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(api.tryGet("/v1/sys/health"))
-                    .as("%s", vault.lastLines())
-                    .isPresent());
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(api.tryGet("/v1/sys/health"))
+                            .as("%s", vault.lastLines())
+                            .isPresent());
             RestClient root = api.withToken(keys.path("root_token").asText());
 
             root.call("PUT", "/v1/cubbyhole/db", "{\"password\":\"stored\"}");
@@ -217,9 +220,7 @@ final class KeyProgramsIT {
                 .get(0)
                 .rest(node.token())
                 .call("PUT", "/api/v1/kv/%2Fskydns/test/db", "{\"host\":\"192.0.2.7\"}");
-        Path configuration = Files.writeString(
-                directory.resolve("Corefile"),
-                """
+        Path configuration = Files.writeString(directory.resolve("Corefile"), """
                 test:%s {
                   bind 127.0.0.2
                   etcd {
@@ -227,8 +228,7 @@ final class KeyProgramsIT {
                     credentials coredns %s
                   }
                 }
-                """
-                        .formatted(port, etcd, node.token()));
+                """.formatted(port, etcd, node.token()));
         String lookup = "dns.setServers(['127.0.0.2:" + port + "']); dns.resolve4('db.test', console.log)";
         try (RunningProcess server = ProcessLauncher.of("coredns", "-conf", configuration.toString())
                 .cleanEnvironment()

@@ -29,8 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class OpenFeatureClientsIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final Map<String, Integer> PORT_ABOVE_BY_KIND = Map.of("ofrep", 0, "sync", -1, "rpc", -3);
-    private static final String FLAGS =
-            """
+    private static final String FLAGS = """
             {"flags": {
               "new-ui": {"state": "ENABLED", "variants": {"on": true, "off": false}, "defaultVariant": "DEFAULT",
                 "targeting": {"if": [{"ends_with": [{"var": "email"}, "a@example.org"]}, "on", null]}},

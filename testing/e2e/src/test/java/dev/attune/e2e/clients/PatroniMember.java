@@ -24,9 +24,7 @@ final class PatroniMember implements AutoCloseable {
     /** @param store the section of Patroni's configuration that names etcd or Consul */
     PatroniMember(String scope, String name, String store) throws IOException {
         // 20 seconds is the shortest TTL that Patroni supports.
-        Path configuration = Files.writeString(
-                directory.resolve("patroni.yml"),
-                """
+        Path configuration = Files.writeString(directory.resolve("patroni.yml"), """
                 scope: %1$s
                 name: %2$s
                 %3$s
@@ -44,8 +42,8 @@ final class PatroniMember implements AutoCloseable {
                   basebackup: [no-sync, {checkpoint: fast}]
                   authentication: {superuser: {username: postgres}, replication: {username: replicator}}
                   parameters: {unix_socket_directories: '', fsync: 'off', shared_buffers: 8MB, dynamic_shared_memory_type: mmap}
-                """
-                        .formatted(scope, name, store, restPort, sqlPort, directory, programs));
+                """.formatted(
+                        scope, name, store, restPort, sqlPort, directory, programs));
         for (Path each : List.of(directory, configuration))
             Files.setOwner(
                     each, each.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));

@@ -34,9 +34,10 @@ final class BrokenLinkIT {
                                     + followers.get(1).id()));
 
             network.heal();
-            await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> assertThat(
-                            rest.json("GET", "/api/v1/problems", "").findValuesAsText("severity"))
-                    .containsOnly("advice"));
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> assertThat(
+                                    rest.json("GET", "/api/v1/problems", "").findValuesAsText("severity"))
+                            .containsOnly("advice"));
         }
     }
 }

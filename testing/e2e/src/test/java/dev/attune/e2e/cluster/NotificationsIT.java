@@ -154,7 +154,8 @@ final class NotificationsIT {
     }
 
     private void awaitEvent(String type, String text) {
-        await().atMost(WAIT).untilAsserted(() -> assertThat(receiver.bodies())
-                .anyMatch(body -> body.contains("\"type\":\"" + type + "\"") && body.contains(text)));
+        await().atMost(WAIT)
+                .untilAsserted(() -> assertThat(receiver.bodies())
+                        .anyMatch(body -> body.contains("\"type\":\"" + type + "\"") && body.contains(text)));
     }
 }

@@ -97,17 +97,19 @@ final class OperatorRecoveryTest {
 
         AttuneNode restored = start("new");
         try (restored) {
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(attune("cluster doctor"))
-                    .startsWith("1 ")
-                    .contains("cannot decrypt"));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(attune("cluster doctor"))
+                            .startsWith("1 ")
+                            .contains("cannot decrypt"));
             Files.move(directory.resolve("old/secret-keys"), directory.resolve("new/secret-keys"));
             await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(attune("cluster doctor")).doesNotContain("cannot decrypt"));
 
             Files.delete(directory.resolve("new/secret-keys"));
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(attune("cluster doctor"))
-                    .startsWith("1 ")
-                    .contains("cannot read its encryption keys"));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(attune("cluster doctor"))
+                            .startsWith("1 ")
+                            .contains("cannot read its encryption keys"));
         }
     }
 
@@ -141,8 +143,9 @@ final class OperatorRecoveryTest {
             }
             AttuneNode restored = start("new");
             try (restored) {
-                await().atMost(TIMEOUT).untilAsserted(() -> assertThat(attune("cluster doctor"))
-                        .contains("on 1 host refuse"));
+                await().atMost(TIMEOUT)
+                        .untilAsserted(
+                                () -> assertThat(attune("cluster doctor")).contains("on 1 host refuse"));
                 assertThat(config.get("v")).contains("lost19");
                 assertThat(attune("set " + FILE + " other 1"))
                         .startsWith("0 ")
@@ -183,8 +186,9 @@ final class OperatorRecoveryTest {
             Config config = client.config(instance);
             AttuneNode restored = start("new");
             try (restored) {
-                await().atMost(TIMEOUT).untilAsserted(() -> assertThat(attune("cluster doctor"))
-                        .contains("on 1 host refuse"));
+                await().atMost(TIMEOUT)
+                        .untilAsserted(
+                                () -> assertThat(attune("cluster doctor")).contains("on 1 host refuse"));
                 assertThat(config.get("v")).contains("lost");
 
                 assertThat(attune("cluster accept-restore")).startsWith("0 ");
@@ -254,8 +258,9 @@ final class OperatorRecoveryTest {
                     .contains("is behind");
             assertThat(attune("put " + FILE + " --text v=direct --strategy immediate"))
                     .contains("1 of 1 instances rejected");
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(attune("instances prod/orders -o json"))
-                    .contains("is behind"));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() ->
+                            assertThat(attune("instances prod/orders -o json")).contains("is behind"));
             assertThat(config.get("v")).contains("30");
         }
     }

@@ -136,8 +136,9 @@ final class PartitionIT {
         assertThat(put(network.listOthers(island).get(0), "search", "size=2", "?strategy=immediate"))
                 .startsWith("20");
 
-        eventually().until(() -> instances.stream()
-                .allMatch(each -> each.getString("size", "").equals("2")));
+        eventually()
+                .until(() -> instances.stream()
+                        .allMatch(each -> each.getString("size", "").equals("2")));
         System.out.printf(
                 "All %d instances had the value %.1f s after the cut%n",
                 instances.size(), (System.nanoTime() - cutNanos) / 1e9);
@@ -159,8 +160,9 @@ final class PartitionIT {
         List<Config> instances = startOn(far, "till");
         network.cut(leader, far);
         put(network.listOthers(leader).get(1), "till", "size=2", "?strategy=immediate");
-        eventually().until(() -> instances.stream()
-                .allMatch(each -> each.getString("size", "").equals("2")));
+        eventually()
+                .until(() -> instances.stream()
+                        .allMatch(each -> each.getString("size", "").equals("2")));
     }
 
     @Test
@@ -198,8 +200,9 @@ final class PartitionIT {
 
     private static void awaitQuietWrites() {
         for (ServerProcess each : cluster.servers())
-            eventually().untilAsserted(() -> assertThat(put(each, "quiet", "n=" + serial++))
-                    .startsWith("201 []"));
+            eventually()
+                    .untilAsserted(() ->
+                            assertThat(put(each, "quiet", "n=" + serial++)).startsWith("201 []"));
     }
 
     private static String put(ServerProcess node, String application, String text) {

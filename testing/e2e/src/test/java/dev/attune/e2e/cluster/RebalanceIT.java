@@ -53,20 +53,23 @@ final class RebalanceIT {
 
             cluster.cli().runOrFail("cluster", "rebalance");
 
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(cluster.rest()
-                            .json("GET", "/api/v1/cluster/members", "")
-                            .findValues("instances"))
-                    .hasSize(3)
-                    .allSatisfy(count -> assertThat(count.asInt()).isBetween(5, 8)));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(cluster.rest()
+                                    .json("GET", "/api/v1/cluster/members", "")
+                                    .findValues("instances"))
+                            .hasSize(3)
+                            .allSatisfy(count -> assertThat(count.asInt()).isBetween(5, 8)));
             release(cluster, "v=2");
-            await().atMost(TIMEOUT).until(() -> configs.stream()
-                    .allMatch(each -> each.getString("v", "").equals("2")));
+            await().atMost(TIMEOUT)
+                    .until(() -> configs.stream()
+                            .allMatch(each -> each.getString("v", "").equals("2")));
         }
     }
 
     private static void release(ServerCluster cluster, String content) {
-        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> cluster.rest()
-                .withHeader("Content-Type", "text/plain")
-                .json("PUT", FILE, content));
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .untilAsserted(() ->
+                        cluster.rest().withHeader("Content-Type", "text/plain").json("PUT", FILE, content));
     }
 }

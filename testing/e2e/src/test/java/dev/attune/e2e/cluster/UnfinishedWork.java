@@ -14,8 +14,7 @@ public final class UnfinishedWork {
     private static final String APPLY = "apply work/orders source --source config";
     // Without instances, only a guarded stage waits.
     private static final String STAGED = " --strategy staged --stage 1:3600 --guard default";
-    private static final String POLICY =
-            """
+    private static final String POLICY = """
             kind: TuningPolicy
             metadata: {name: queue, app: orders}
             spec:
@@ -74,8 +73,9 @@ public final class UnfinishedWork {
     }
 
     private void awaitOutput(String command, String expected) {
-        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> assertThat(ok(command))
-                .contains(expected));
+        await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> assertThat(ok(command)).contains(expected));
     }
 
     private String ok(String command) {

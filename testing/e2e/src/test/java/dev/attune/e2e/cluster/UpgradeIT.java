@@ -172,17 +172,20 @@ class UpgradeIT {
             application.say("limit");
             return application.line("value: ", READY).equals("value: " + limit);
         });
-        await().atMost(READY).untilAsserted(() -> assertThat(directory.resolve("agent/limits.properties"))
-                .hasContent("limit=" + limit));
+        await().atMost(READY)
+                .untilAsserted(() ->
+                        assertThat(directory.resolve("agent/limits.properties")).hasContent("limit=" + limit));
     }
 
     /** Every node lists the instance, whichever version holds its connection. */
     private void awaitListed(ServerProcess node, long release) {
-        await().atMost(READY).ignoreExceptions().untilAsserted(() -> assertThat(node.rest(cluster.token())
-                        .json("GET", "/api/v1/envs/prod/apps/orders/instances", "")
-                        .findValues("release"))
-                .extracting(JsonNode::asLong)
-                .contains(release));
+        await().atMost(READY)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(node.rest(cluster.token())
+                                .json("GET", "/api/v1/envs/prod/apps/orders/instances", "")
+                                .findValues("release"))
+                        .extracting(JsonNode::asLong)
+                        .contains(release));
     }
 
     private static void publish(AttuneClient client, int limit) throws Exception {

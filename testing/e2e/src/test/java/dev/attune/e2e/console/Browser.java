@@ -31,15 +31,13 @@ final class Browser implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private static final String FIND_BARRIERS =
-            """
+    private static final String FIND_BARRIERS = """
             axe.run({ runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"], resultTypes: ["violations"] })
                 .then(found => found.violations.flatMap(rule =>
                     rule.nodes.map(each => rule.id + ": " + each.target.join(" ") + " " + each.any.map(one => one.message))))
             """;
 
-    private static final String READ_SELECTION =
-            """
+    private static final String READ_SELECTION = """
             (field => field.shadowRoot?.getSelection().toString() ?? field.value?.slice(field.selectionStart, field.selectionEnd))
                 (document.activeElement)""";
 

@@ -60,8 +60,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
 
     @Test
     void teamLead_issuesAToken_whichTheReviewLists() throws Exception {
-        String lead =
-                """
+        String lead = """
                 {"name": "lead", "role": "scoped",
                  "grants": [{"environment": "dev", "application": "orders", "verbs": ["admin", "issue-token"]}]}""";
         logIn(api("POST", "tokens", lead).path("token").asText());
@@ -123,14 +122,10 @@ class ConsoleAdministrationIT extends ConsoleFixture {
 
     private void rollBackTwoFiles() throws Exception {
         for (String file : List.of("a.yaml", "b.yaml")) server.put("dev", "pair", file, "v: 1\n");
-        String rollout = "envs/dev/rollouts/"
-                + api(
-                                "POST",
-                                "envs/dev/rollouts",
-                                """
+        String rollout =
+                "envs/dev/rollouts/" + api("POST", "envs/dev/rollouts", """
                 {"files": [{"application": "pair", "file": "a.yaml", "text": "v: 2"},
-                           {"application": "pair", "file": "b.yaml", "text": "v: 2"}]}""")
-                        .path("number");
+                           {"application": "pair", "file": "b.yaml", "text": "v: 2"}]}""").path("number");
         browser.turnTo(rollout);
         browser.sees("Released");
         browser.click("Roll back");
@@ -141,10 +136,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
     @Test
     void auditLog_namesEachRelease_andFoldsARollout() throws Exception {
         server.put("audited", "shop", "a.yaml", "v: 1\n");
-        api(
-                "POST",
-                "envs/audited/rollouts",
-                """
+        api("POST", "envs/audited/rollouts", """
                 {"message": "sale", "files": [{"application": "shop", "file": "a.yaml", "text": "v: 2"}]}""");
         browser.open("audit?target=audited");
 
@@ -303,8 +295,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         server.put("reviewed", "shop", "a.txt", "a=0\nb=1\n# note\nc=1\n");
         api("PUT", "envs/reviewed/settings", "{\"approvals\": 1}");
         String author = createPublisher("ci");
-        String request =
-                """
+        String request = """
                 {"message": "spring sale", "edits": [{"application": "shop", "file": "a.txt", "base": 2, "text": "# sale\\na=2\\nb=1\\n# note\\nc=1\\n"}]}""";
         String id =
                 api(author, "POST", "envs/reviewed/changes", request).path("id").asText();
@@ -353,8 +344,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         for (String file : List.of("a.yaml", "b.yaml")) server.put("urgent", "shop", file, "v: 1\n");
         api("PUT", "envs/urgent/settings", "{\"approvals\": 1}");
         String colleague = createEmergencyToken("first-responder");
-        String request =
-                """
+        String request = """
                 {"message": "fix", "edits": [{"application": "shop", "file": "a.yaml", "base": 1, "text": "v: 2"},
                                              {"application": "shop", "file": "b.yaml", "base": 1, "text": "v: 2"}]}""";
         String change = "envs/urgent/changes/"
@@ -375,8 +365,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
     }
 
     private String createEmergencyToken(String name) throws Exception {
-        String token =
-                """
+        String token = """
                 {"name": "%s", "role": "scoped", "grants": [{"environment": "urgent", "application": "*", "file": "*",
                  "verbs": ["read", "edit", "release", "rollback", "emergency"]}]}""";
         return api("POST", "tokens", token.formatted(name)).path("token").asText();

@@ -81,12 +81,11 @@ class ConsoleBakeIT {
         Random noise = new Random(number);
         config.signals().source(report -> {
             int requests = 180 + noise.nextInt(40);
-            int failed =
-                    switch (config.getString("db.timeout", "")) {
-                        case "2ms" -> requests;
-                        case "20ms" -> requests / 5;
-                        default -> 0;
-                    };
+            int failed = switch (config.getString("db.timeout", "")) {
+                case "2ms" -> requests;
+                case "20ms" -> requests / 5;
+                default -> 0;
+            };
             double seconds = 0.03 + noise.nextDouble(0.003);
             report.accept(SampleCompany.measureRequests("count", "200", requests - failed));
             report.accept(SampleCompany.measureRequests("sum", "200", (requests - failed) * seconds));

@@ -31,8 +31,7 @@ class ConsoleBenchmark extends ConsoleFixture {
     private static final int OF_ONE_CLIENT = 1_000;
 
     /** Remembers how long each drawing of the grid took: it is drawn whenever its place is measured. */
-    private static final String WATCH_DRAWING =
-            """
+    private static final String WATCH_DRAWING = """
             window.drawn = [];
             window.ResizeObserver = class extends ResizeObserver {
               constructor(paint) {
@@ -46,8 +45,7 @@ class ConsoleBenchmark extends ConsoleFixture {
             true""";
 
     /** Writes into the palette letter by letter; the longest time until a letter's hits are drawn. */
-    private static final String FIND =
-            """
+    private static final String FIND = """
             (async () => {
               const input = document.querySelector("dialog input");
               const took = [];
@@ -65,8 +63,7 @@ class ConsoleBenchmark extends ConsoleFixture {
             "performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? 0";
 
     /** Records when the overview first lists an application. */
-    private static final String WATCH_LOADING =
-            """
+    private static final String WATCH_LOADING = """
             new MutationObserver((changes, observer) => {
               if (!document.querySelector(".favorite")) return;
               observer.disconnect();
@@ -74,8 +71,7 @@ class ConsoleBenchmark extends ConsoleFixture {
             }).observe(document, { childList: true, subtree: true })""";
 
     /** Has the page read its data again, and draw the grid, 200 times. */
-    private static final String REFRESH =
-            """
+    private static final String REFRESH = """
             (async () => {
               for (const goal = drawn.length + 200; drawn.length < goal; ) {
                 document.dispatchEvent(new Event("visibilitychange"));
@@ -84,8 +80,7 @@ class ConsoleBenchmark extends ConsoleFixture {
             })()""";
 
     /** Turns to a page; how long until it shows a difference. */
-    private static final String DIFFERENCE =
-            """
+    private static final String DIFFERENCE = """
             new Promise(done => {
               const from = performance.now();
               history.pushState(null, "", "/console/envs/prod/apps/large/files/large.yaml?tab=releases&from=1&to=2");
@@ -195,8 +190,9 @@ class ConsoleBenchmark extends ConsoleFixture {
             browser.press("Enter");
             browser.sees("Affects 10,000 instances");
             browser.releaseAtomically();
-            await().pollInSameThread().atMost(Duration.ofMinutes(2)).until(() -> browser.text()
-                    .contains("Applied 10,000"));
+            await().pollInSameThread()
+                    .atMost(Duration.ofMinutes(2))
+                    .until(() -> browser.text().contains("Applied 10,000"));
 
             browser.run(REFRESH);
             for (var each : browser.run("drawn")) note("drawing the grid, ms", each.asDouble());

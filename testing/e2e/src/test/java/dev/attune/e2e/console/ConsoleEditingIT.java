@@ -691,9 +691,10 @@ class ConsoleEditingIT extends ConsoleFixture {
         String reveal = applications + "shared/files/db.yaml?secrets=reveal&key=password";
         if (!password.isEmpty()) awaitContent(reveal, password);
         else
-            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(download(reveal))
-                    .asString(StandardCharsets.UTF_8)
-                    .contains("Withheld from programs"));
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(download(reveal))
+                            .asString(StandardCharsets.UTF_8)
+                            .contains("Withheld from programs"));
         assertThat(api("GET", applications + "shared/files/db.yaml/settings", "")
                         .path("tags"))
                 .hasSize(2);

@@ -91,8 +91,9 @@ abstract class ConsoleFixture {
     }
 
     void awaitContent(String path, String expected) {
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(download(path))
-                .asString(StandardCharsets.UTF_8)
-                .isEqualTo(expected));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(download(path))
+                        .asString(StandardCharsets.UTF_8)
+                        .isEqualTo(expected));
     }
 }

@@ -20,8 +20,7 @@ import org.junit.jupiter.api.Test;
 /** What people do with the console when it matters, and how many clicks it may cost them; a key counts as a click. */
 @Needs({"node", Needs.BROWSER})
 class ConsoleIT extends ConsoleFixture {
-    private static final String TEXT =
-            """
+    private static final String TEXT = """
             # What orders reads
             http:
               timeout: 3s
@@ -30,8 +29,7 @@ class ConsoleIT extends ConsoleFixture {
             greeting: "<img src=x onerror=alert(1)>"
             """;
 
-    private static final String POLICY =
-            """
+    private static final String POLICY = """
             kind: TuningPolicy
             metadata: {name: queue, app: orders}
             spec:
@@ -51,9 +49,11 @@ class ConsoleIT extends ConsoleFixture {
         server.put("staging", "billing", "db.properties", "db.host=10.0.0.5\n");
         server.put("prod", "orders", "application.yaml", TEXT);
         for (int i = 1; i <= 3; i++) instances.add(server.config("orders-" + i, "prod", "orders"));
-        instances.get(0).guard(change -> change.newValue("pool.size")
-                .filter(size -> Integer.parseInt(size) > 30)
-                .map(size -> "pool.size: " + size + " (expected: <= 30)"));
+        instances
+                .get(0)
+                .guard(change -> change.newValue("pool.size")
+                        .filter(size -> Integer.parseInt(size) > 30)
+                        .map(size -> "pool.size: " + size + " (expected: <= 30)"));
     }
 
     @AfterAll
@@ -424,11 +424,9 @@ class ConsoleIT extends ConsoleFixture {
     @Test
     void jsonThatImitatesAnElement_isNotRendered() {
         String element = "\"type\": \"marquee\", \"props\": {}, \"constructor\": null, \"__v\": -1";
-        String keys =
-                """
+        String keys = """
                 {"instances": 1, "keys": [{"file": "direct.yaml", "cluster": "default", "key": {%1$s}},
-                                          {"file": "copied.yaml", "cluster": "default", "key": {%1$s, "__b": 1}}]}"""
-                        .formatted(element);
+                                          {"file": "copied.yaml", "cluster": "default", "key": {%1$s, "__b": 1}}]}""".formatted(element);
         browser.page().route("**/unused-keys", route -> route.fulfill(new Route.FulfillOptions().setBody(keys)));
         try {
             browser.turnTo("envs/prod/apps/orders?tab=unused");
@@ -485,11 +483,9 @@ class ConsoleIT extends ConsoleFixture {
 
     /** Brings another pool size to the instances, as somebody else does meanwhile; returns how the console names it. */
     private String rollOut(String strategy, String size) throws IOException, InterruptedException {
-        String body =
-                """
+        String body = """
                 {"strategy": "%s", "stages": [{"count": 1, "seconds": 600}],
-                 "files": [{"application": "orders", "file": "application.yaml", "set": {"pool.size": "%s"}}]}"""
-                        .formatted(strategy, size);
+                 "files": [{"application": "orders", "file": "application.yaml", "set": {"pool.size": "%s"}}]}""".formatted(strategy, size);
         return "prod · Rollout " + api("POST", "envs/prod/rollouts", body).path("number");
     }
 

@@ -120,10 +120,7 @@ class ConsoleLoadingIT extends ConsoleFixture {
     void adviceAboutAnApplication_appearsOnlyOnItsPage() throws Exception {
         api("PUT", "envs/dev/apps/cart/files/application.yaml", "pool: 10\n");
         api("PUT", "envs/dev/apps/orders/files/application.yaml", "pool: 10\n");
-        api(
-                "PUT",
-                "envs/dev/apps/orders/files/careful.policy",
-                """
+        api("PUT", "envs/dev/apps/orders/files/careful.policy", """
                 kind: RolloutPolicy
                 metadata: {name: careful, app: orders}
                 spec: {match: {keys: [misspelt]}, stages: [1, 100%]}
@@ -155,15 +152,9 @@ class ConsoleLoadingIT extends ConsoleFixture {
     private String populate() throws Exception {
         api("PUT", "envs/staging/apps/orders/files/application.yaml", "pool: 20\n");
         api("PUT", FILE + "?cluster=eu", "pool: 5\n");
-        api(
-                "PUT",
-                APPLICATION + "/files/flags.json",
-                """
+        api("PUT", APPLICATION + "/files/flags.json", """
                 {"flags": {"sale": {"state": "ENABLED", "variants": {"on": true}, "defaultVariant": "on"}}}""");
-        api(
-                "POST",
-                "envs/prod/rollouts",
-                """
+        api("POST", "envs/prod/rollouts", """
                 {"files": [{"application": "orders", "file": "application.yaml", "set": {"pool": "11"}}]}""");
         await().atMost(Duration.ofMinutes(1))
                 .until(
@@ -174,14 +165,9 @@ class ConsoleLoadingIT extends ConsoleFixture {
         api("PUT", FILE + "/gray/trial", "{\"text\": \"pool: 11\\ntrial: true\\n\", \"addresses\": [\"192.0.2.1\"]}");
         api("PUT", "envs/prod/settings", "{\"approvals\": 1}");
         String change = "envs/prod/changes/"
-                + api(
-                                "POST",
-                                "envs/prod/changes",
-                                """
+                + api("POST", "envs/prod/changes", """
                 {"message": "Larger pool",
-                 "edits": [{"application": "orders", "file": "application.yaml", "base": 2, "text": "pool: 12\\n"}]}""")
-                        .path("id")
-                        .asText();
+                 "edits": [{"application": "orders", "file": "application.yaml", "base": 2, "text": "pool: 12\\n"}]}""").path("id").asText();
         api("POST", change + "/submit", "");
         return change;
     }

@@ -215,10 +215,7 @@ class ConsoleOperationsIT extends ConsoleFixture {
                                 .asText()
                                 .equals("COMMITTED"));
 
-        api(
-                "POST",
-                "envs/restart/rollouts",
-                """
+        api("POST", "envs/restart/rollouts", """
         {"restart": {}, "files": [{"application": "shop", "file": "a.yaml", "text": "pool: 30"}]}""");
         browser.prefer("en", "light");
         browser.open("envs/restart/rollouts/2");
@@ -294,8 +291,7 @@ class ConsoleOperationsIT extends ConsoleFixture {
     void requestForANewCanary_asksOnlyItsInstances_andCanBeRetried() throws Exception {
         startFleet("asked", 3);
         api("PUT", "envs/asked/settings", "{\"approvals\": 1}");
-        String request =
-                """
+        String request = """
                 {"message": "Try\\nThese authors match no known user, and may be able to approve: Eve",
                  "edits": [{"application": "shop", "file": "a.yaml", "base": 1, "text": "pool: 20",
                             "canary": {"name": "canary", "rule": {"percent": 100, "labels": {"host": "h1"}}}}]}""";
@@ -483,9 +479,10 @@ class ConsoleOperationsIT extends ConsoleFixture {
             for (String key : List.of("pool", "other")) each.onChange(key, (before, after) -> {});
             each.signals().source(report -> report.accept(SampleCompany.measureRequests("count", "200", 100)));
         }
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
-                        api("GET", "envs/" + environment + "/rules", "").toString())
-                .containsAnyOf("a canary and the bake time", "not known yet"));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(
+                                api("GET", "envs/" + environment + "/rules", "").toString())
+                        .containsAnyOf("a canary and the bake time", "not known yet"));
         return fleet;
     }
 

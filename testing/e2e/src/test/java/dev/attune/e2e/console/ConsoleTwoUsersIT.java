@@ -273,10 +273,7 @@ class ConsoleTwoUsersIT extends ConsoleFixture {
         String rollout = "envs/staged/rollouts/1";
         server.put("staged", "shop", "a.yaml", "a: 1\n");
         for (int i = 0; i < 4; i++) server.client().config(InstanceSpec.of("shop-" + i, "staged", "shop"));
-        api(
-                "POST",
-                "envs/staged/rollouts",
-                """
+        api("POST", "envs/staged/rollouts", """
                 {"strategy": "progressive", "files": [{"application": "shop", "file": "a.yaml", "text": "a: 2\\n"}],
                  "stages": [{"count": 1, "seconds": 3600}, {"count": 2, "seconds": 3600}, {"count": 3, "seconds": 3600}]}""");
         browser.open(rollout);

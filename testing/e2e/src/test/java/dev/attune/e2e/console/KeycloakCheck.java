@@ -26,8 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs({"node", "tar", Needs.BROWSER})
 final class KeycloakCheck {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
-    private static final String REALM =
-            """
+    private static final String REALM = """
             {"realm": "company", "enabled": true,
              "groups": [{"name": "sre"}, {"name": "team-orders"}],
              "clients": [{"clientId": "attune", "secret": "example", "redirectUris": ["%s/console/", "http://127.0.0.1:%s/login"],
@@ -35,8 +34,7 @@ final class KeycloakCheck {
                  "config": {"claim.name": "groups", "full.path": "true", "id.token.claim": "true"}}]}],
              "users": [%s, %s]}
             """;
-    private static final String USER =
-            """
+    private static final String USER = """
             {"username": "%1$s", "email": "%1$s@example.org", "emailVerified": true, "firstName": "%1$s", "lastName": "Example",
              "enabled": true, "groups": ["/%1$s"], "credentials": [{"type": "password", "value": "example"}]}
             """;

@@ -148,9 +148,10 @@ final class LoginIT {
             browser.toFront();
             browser.holds("!document.querySelector('dialog')");
             browser.release();
-            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
-                            node.get("/api/v1/envs/prod/apps/orders/files/application.yaml", cluster.token()))
-                    .contains("4711"));
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(
+                                    node.get("/api/v1/envs/prod/apps/orders/files/application.yaml", cluster.token()))
+                            .contains("4711"));
         }
     }
 

@@ -21,8 +21,7 @@ import java.time.Duration;
 record OpenLdapServer(RunningProcess process, int port, Path certificate) implements AutoCloseable {
     static final String PROBE = "/usr/sbin/slapd -VV";
 
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
             include /etc/ldap/schema/core.schema
             include /etc/ldap/schema/cosine.schema
             include /etc/ldap/schema/nis.schema
@@ -40,8 +39,7 @@ record OpenLdapServer(RunningProcess process, int port, Path certificate) implem
             access to * by dn.exact=cn=attune,dc=example,dc=org read by * none
             """;
 
-    private static final String ENTRIES =
-            """
+    private static final String ENTRIES = """
             dn: dc=example,dc=org
             objectClass: domain
 

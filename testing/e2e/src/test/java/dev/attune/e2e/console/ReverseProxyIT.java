@@ -39,9 +39,7 @@ final class ReverseProxyIT {
         String location = Files.readString(Path.of("../../docs/operate/operations.md"))
                 .replaceFirst("(?s).*?```nginx\n(.*?)```.*", "$1")
                 .replace("127.0.0.1:7420", node);
-        Path config = Files.writeString(
-                directory.resolve("nginx.conf"),
-                """
+        Path config = Files.writeString(directory.resolve("nginx.conf"), """
                 daemon off; master_process off; pid nginx.pid; events {}
                 http {
                   access_log off;
@@ -49,8 +47,8 @@ final class ReverseProxyIT {
                   fastcgi_temp_path fastcgi; uwsgi_temp_path uwsgi; scgi_temp_path scgi;
                   server { listen 127.0.0.1:%s; %s }
                 }
-                """
-                        .formatted(port, location + "location /default/ { proxy_pass http://" + node + "/; }"));
+                """.formatted(
+                        port, location + "location /default/ { proxy_pass http://" + node + "/; }"));
         return ProcessLauncher.of("nginx", "-e", "stderr", "-p", directory.toString(), "-c", config.toString())
                 .start();
     }

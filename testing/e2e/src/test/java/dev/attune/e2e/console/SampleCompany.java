@@ -32,8 +32,7 @@ final class SampleCompany implements AutoCloseable {
 
     private static final String ORDERS = "prod/apps/orders/files/application.yaml";
 
-    private static final String CONTENT =
-            """
+    private static final String CONTENT = """
             db:
               pool-size: 10 # Connections per instance
               password: "{secret}example" # Rotated monthly
@@ -48,8 +47,7 @@ final class SampleCompany implements AutoCloseable {
               batch-size: 500 # Batch size of the old exporter
             """;
 
-    private static final String FLAGS =
-            """
+    private static final String FLAGS = """
             {"flags": {
               "new-checkout": {"state": "ENABLED", "variants": {"on": true, "off": false}, "defaultVariant": "off", "targeting":
                 {"if": [{"ends_with": [{"var": "email"}, "@example.org"]}, "on", {"fractional": [["on", 10], ["off", 90]]}]},
@@ -59,8 +57,7 @@ final class SampleCompany implements AutoCloseable {
               "banner": {"state": "DISABLED", "variants": {"sale": "Sale", "none": ""}, "defaultVariant": "none"}}}
             """;
 
-    private static final String POLICY =
-            """
+    private static final String POLICY = """
             kind: TuningPolicy
             metadata: {name: db-pool, app: payments}
             spec:
@@ -117,11 +114,7 @@ final class SampleCompany implements AutoCloseable {
                 "PUT",
                 "prod/apps/catalog/files/limits.properties/gray/higher-rate",
                 "{\"text\": \"rate=900\", \"percent\": 25}");
-        send(
-                "team-pay",
-                "POST",
-                "prod/rollouts",
-                """
+        send("team-pay", "POST", "prod/rollouts", """
                 {"message": "Retry the bank once more",
                  "files": [{"application": "ledger", "file": "application.yaml", "set": {"http.retries": "3"}}]}""");
     }
@@ -139,15 +132,9 @@ final class SampleCompany implements AutoCloseable {
                     name,
                     rest.json("POST", "/api/v1/tokens", body).path("token").asText());
         }
-        rest.call(
-                "PUT",
-                "/api/v1/groups/on-call",
-                """
+        rest.call("PUT", "/api/v1/groups/on-call", """
                 {"grants": [{"environment": "prod", "application": "*", "file": "*", "verbs": ["read", "rollback"]}]}""");
-        rest.call(
-                "POST",
-                "/api/v1/tokens",
-                """
+        rest.call("POST", "/api/v1/tokens", """
                 {"name": "pager", "role": "scoped", "groups": ["on-call"], "validSeconds": 2592000}""");
     }
 
@@ -155,11 +142,7 @@ final class SampleCompany implements AutoCloseable {
     private void createChannel() throws IOException, InterruptedException {
         rest.call(
                 "POST", "/api/v1/notifications/destinations", "{\"destinations\": [\"https://chat.example.invalid\"]}");
-        send(
-                "sre",
-                "PUT",
-                "prod/notifications/channels/on-call",
-                """
+        send("sre", "PUT", "prod/notifications/channels/on-call", """
                 {"type": "slack", "url": "https://chat.example.invalid/hook", "events": ["schedule-failed"]}""");
     }
 
@@ -177,23 +160,13 @@ final class SampleCompany implements AutoCloseable {
 
     /** Makes production require two approvals, and returns the id of a change request that has one. */
     String requestChange() throws IOException, InterruptedException {
-        send(
-                "sre",
-                "PUT",
-                "prod/settings",
-                """
+        send("sre", "PUT", "prod/settings", """
                 {"approvals": 2,
                  "freezes": [{"from": "2099-11-27T00:00:00Z", "to": "2099-12-01T00:00:00Z", "reason": "Black Friday"}]}""");
-        String id = send(
-                        "team-pay",
-                        "POST",
-                        "prod/changes",
-                        """
+        String id = send("team-pay", "POST", "prod/changes", """
                 {"message": "Raise limits before the sale", "reviewers": ["platform", "sre"],
                  "rollout": {"strategy": "progressive", "stages": [{"count": 1, "seconds": 300}, {"percent": 25, "seconds": 600}]},
-                 "edits": [{"application": "ledger", "file": "limits.properties", "base": 1, "text": "rate=900\\nburst=50\\n"}]}""")
-                .path("id")
-                .asText();
+                 "edits": [{"application": "ledger", "file": "limits.properties", "base": 1, "text": "rate=900\\nburst=50\\n"}]}""").path("id").asText();
         String change = "prod/changes/" + id;
         send("team-pay", "POST", change + "/submit", "");
         send(

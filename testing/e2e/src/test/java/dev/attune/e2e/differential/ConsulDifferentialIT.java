@@ -173,11 +173,7 @@ final class ConsulDifferentialIT {
 
     /** Attune words these errors itself, and reports a client's mistake as HTTP 400, which clients do not retry. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             500 | 500 | PUT | kv/x?dc=staging        | ""
             400 | 400 | PUT | kv/x?ns=team           | ""
             400 | 400 | PUT | kv/x%00y               | ""

@@ -211,11 +211,7 @@ final class EtcdGatewayDifferentialIT {
 
     /** Attune words these errors itself, accepts all of protobuf's JSON, keeps the status of an error in a lock, and serves fewer calls. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             400 | 400 | kv/range          | {
             400 | 400 | kv/range          | {'key':'eA==','sort_order':'descend'}
             400 | 400 | kv/txn            | {'compare':[{'key':'eA==','target':'value'}]}

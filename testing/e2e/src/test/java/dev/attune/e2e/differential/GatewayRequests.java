@@ -105,14 +105,13 @@ final class GatewayRequests {
     }
 
     private String condition() {
-        String operand =
-                switch (random.nextInt(5)) {
-                    case 0 -> "'VERSION'," + field("version", number(pick("0", "1")));
-                    case 1 -> pick("'CREATE',", "1,") + field("create_revision", pick("0", revision()));
-                    case 2 -> "'MOD'," + field("mod_revision", revision());
-                    case 3 -> pick("'VALUE',", "3,") + field("value", value());
-                    default -> "'LEASE'," + field("lease", lease());
-                };
+        String operand = switch (random.nextInt(5)) {
+            case 0 -> "'VERSION'," + field("version", number(pick("0", "1")));
+            case 1 -> pick("'CREATE',", "1,") + field("create_revision", pick("0", revision()));
+            case 2 -> "'MOD'," + field("mod_revision", revision());
+            case 3 -> pick("'VALUE',", "3,") + field("value", value());
+            default -> "'LEASE'," + field("lease", lease());
+        };
         return object(
                 keys(), field("target", operand), maybe("result", constant("EQUAL", "GREATER", "LESS", "NOT_EQUAL")));
     }
@@ -163,8 +162,11 @@ final class GatewayRequests {
 
     private String field(String name, String json) {
         return "'"
-                + pick(name, UNDERSCORE.matcher(name).replaceAll(next -> next.group(1)
-                        .toUpperCase(Locale.ROOT))) + "':" + json;
+                + pick(
+                        name,
+                        UNDERSCORE
+                                .matcher(name)
+                                .replaceAll(next -> next.group(1).toUpperCase(Locale.ROOT))) + "':" + json;
     }
 
     private String object(String... fields) {

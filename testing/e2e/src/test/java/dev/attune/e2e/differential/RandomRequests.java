@@ -128,12 +128,11 @@ final class RandomRequests {
         Compare.Target target = pick(Compare.Target.values());
         Compare.Relation relation = pick(Compare.Relation.values());
         KeyRange range = random.nextInt(4) == 0 ? range() : KeyRange.key(key());
-        long number =
-                switch (target) {
-                    case VERSION -> random.nextInt(5);
-                    case LEASE -> random.nextInt(LEASES);
-                    default -> random.nextInt(4) == 0 ? 0 : Math.max(0, revision - random.nextInt(100));
-                };
+        long number = switch (target) {
+            case VERSION -> random.nextInt(5);
+            case LEASE -> random.nextInt(LEASES);
+            default -> random.nextInt(4) == 0 ? 0 : Math.max(0, revision - random.nextInt(100));
+        };
         Bytes value = target == Compare.Target.VALUE ? Bytes.utf8("v" + random.nextInt(serial + 1)) : Bytes.EMPTY;
         return new Compare(range, target, relation, target == Compare.Target.VALUE ? 0 : number, value);
     }

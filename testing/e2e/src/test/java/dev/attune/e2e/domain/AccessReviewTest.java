@@ -122,8 +122,9 @@ final class AccessReviewTest extends SharedNodeFixture {
 
         ok("audit settings --secret-reads on");
         ok("application variables log/orders --reveal");
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> ok(audit)
-                .contains("password (through log/orders/default/a.properties)"));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> ok(audit).contains("password (through log/orders/default/a.properties)"));
         ok("audit settings --secret-reads off");
 
         put("log/shared/db.properties", "host=db-host\npassword={secret}rotated\n");

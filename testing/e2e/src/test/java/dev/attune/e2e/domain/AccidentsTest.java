@@ -87,21 +87,20 @@ final class AccidentsTest extends SharedNodeFixture {
         String local = environment + "/" + path;
         write(local, write.content);
         String[] overlay = (write.file.contains("/") ? write.file : "default/" + write.file).split("/", 2);
-        String line =
-                switch (door) {
-                    case PUT -> "put " + local + " -f " + local;
-                    case RELEASE -> "release " + environment + " --strategy atomic --wait --put " + path + "=" + local;
-                    case CHANGE -> "change create " + environment + " --submit -o json --put " + path + "=" + local;
-                    case APPLY -> {
-                        write("git-" + environment + "/shop/" + String.join("/", overlay), write.content);
-                        yield "apply " + environment + " git-" + environment;
-                    }
-                    case PROMOTE -> {
-                        put("staging-" + local, write.content);
-                        yield "promote staging-" + local + " " + environment + " -y";
-                    }
-                    case REST -> "";
-                };
+        String line = switch (door) {
+            case PUT -> "put " + local + " -f " + local;
+            case RELEASE -> "release " + environment + " --strategy atomic --wait --put " + path + "=" + local;
+            case CHANGE -> "change create " + environment + " --submit -o json --put " + path + "=" + local;
+            case APPLY -> {
+                write("git-" + environment + "/shop/" + String.join("/", overlay), write.content);
+                yield "apply " + environment + " git-" + environment;
+            }
+            case PROMOTE -> {
+                put("staging-" + local, write.content);
+                yield "promote staging-" + local + " " + environment + " -y";
+            }
+            case REST -> "";
+        };
         if (door == Door.REST) {
             HttpResponse<String> response = rest(accepted)
                     .send(

@@ -103,10 +103,7 @@ final class ApplyTest extends SharedNodeFixture {
 
     @Test
     void settingsAndSchemaOfTheFolder_countForItsFiles() throws Exception {
-        write(
-                "typed/attune.json",
-                "\uFEFF"
-                        + """
+        write("typed/attune.json", "\uFEFF" + """
                 {"environment": "typed", "files": [{"application": "a", "file": "app.yaml", "schema": "s.schema.json"},
                   {"application": "a", "file": "chart.yaml", "format": "text"}]}""");
         write("typed/a/default/s.schema.json", "{\"required\": [\"size\"]}");
@@ -325,9 +322,7 @@ final class ApplyTest extends SharedNodeFixture {
     @Test
     void settingsOfAChangedFile_areStoredOnlyWithItsRelease() throws Exception {
         write("thawed/a/default/app.yaml", "size: 1\n");
-        write(
-                "thawed/attune.json",
-                """
+        write("thawed/attune.json", """
                 {"files": [{"application": "a", "file": "app.yaml", "owner": "ada"}]}""");
         InProcessCli author = node.as("freezer", "publisher");
         ok("environment settings thawed --approvals 1");
@@ -347,8 +342,7 @@ final class ApplyTest extends SharedNodeFixture {
         ok("environment settings gated --approvals 1");
         write("gated/b/default/app.yaml", "attune.import: a/db.yaml\n");
         write("gated/b/default/t.yaml", "a: {{ b }}\n");
-        String manifest =
-                """
+        String manifest = """
             {"files": [{"application": "a", "file": "db.yaml", "public": true},
                        {"application": "b", "file": "t.yaml", "format": "text", "public": false}]}""";
         write("gated/attune.json", manifest);
@@ -379,9 +373,7 @@ final class ApplyTest extends SharedNodeFixture {
         write("tagged/a/default/g.yaml", "v: 1\n");
         ok(author, "apply tagged tagged");
         ok("environment settings tagged --approvals 1");
-        write(
-                "tagged/attune.json",
-                """
+        write("tagged/attune.json", """
             {"files": [{"application": "a", "file": "g.yaml", "tags": ["nacos.dataId=g"]}]}""");
 
         ok(author, "apply tagged tagged");
@@ -417,9 +409,7 @@ final class ApplyTest extends SharedNodeFixture {
     @Test
     void strategyOrRolloutPolicy_releasesByARollout() throws Exception {
         write("staged/app.yaml", "size: 1\n");
-        write(
-                "staged/careful.policy",
-                """
+        write("staged/careful.policy", """
                 kind: RolloutPolicy
                 metadata: {name: careful, app: a}
                 spec: {match: {keys: [size]}, stages: [1, 100%], stage: {minTime: 10m, deadline: 30m}}

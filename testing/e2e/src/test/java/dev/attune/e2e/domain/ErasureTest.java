@@ -132,9 +132,7 @@ set NAME/b.yaml urgent VALUE --emergency -m outage
 change create ENV --set APP/a.yaml:v=VALUE4 --submit --at 2100-01-01
 metrics settings NAME --keep lag
 metrics deployed NAME 1.0
-"""
-                .lines()
-                .forEach(run);
+""".lines().forEach(run);
         run.accept("change close ENV " + changes(environment, "APPROVED").get(0));
         put(
                 name + "/t.policy",

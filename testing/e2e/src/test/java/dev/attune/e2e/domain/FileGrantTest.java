@@ -207,23 +207,18 @@ final class FileGrantTest extends SharedNodeFixture {
         String text = "\"text\":\"p=" + ciphertext + "\"";
         String edits = "[{\"application\":\"shared\",\"file\":\"a.properties\",\"base\":1," + text + "}]";
         String desired = describeDesired("shared/default/a.properties", "p=" + ciphertext);
-        HttpResponse<String> response =
-                switch (route) {
-                    case "put" -> send(token, "PUT", file, "p=" + ciphertext);
-                    case "escaped" -> send(token, "PUT", file, "p=" + ciphertext.replace("{s", "\\u007b\\u0073"));
-                    case "key" -> send(token, "PUT", file + "/keys/p", ciphertext);
-                    case "check" -> send(token, "POST", file + "/check", "p=" + ciphertext);
-                    case "canary" -> send(token, "PUT", file + "/gray/g", "{\"percent\":50," + text + "}");
-                    case "change" -> send(token, "POST", "/changes", "{\"message\":\"m\",\"edits\":" + edits + "}");
-                    case "rollout" -> send(token, "POST", "/rollouts", "{\"files\":" + edits + "}");
-                    case "dry-run" ->
-                        send(
-                                token,
-                                "POST",
-                                "/sources/s/dry-run",
-                                "{\"release\":false,\"changes\":[[" + desired + "]]}");
-                    default -> apply(token, desired);
-                };
+        HttpResponse<String> response = switch (route) {
+            case "put" -> send(token, "PUT", file, "p=" + ciphertext);
+            case "escaped" -> send(token, "PUT", file, "p=" + ciphertext.replace("{s", "\\u007b\\u0073"));
+            case "key" -> send(token, "PUT", file + "/keys/p", ciphertext);
+            case "check" -> send(token, "POST", file + "/check", "p=" + ciphertext);
+            case "canary" -> send(token, "PUT", file + "/gray/g", "{\"percent\":50," + text + "}");
+            case "change" -> send(token, "POST", "/changes", "{\"message\":\"m\",\"edits\":" + edits + "}");
+            case "rollout" -> send(token, "POST", "/rollouts", "{\"files\":" + edits + "}");
+            case "dry-run" ->
+                send(token, "POST", "/sources/s/dry-run", "{\"release\":false,\"changes\":[[" + desired + "]]}");
+            default -> apply(token, desired);
+        };
         return response.statusCode() + " " + response.body();
     }
 

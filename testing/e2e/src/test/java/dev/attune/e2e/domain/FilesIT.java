@@ -243,8 +243,9 @@ final class FilesIT {
             assertThat(centre.run("", "set", "valid/orders/app.yaml", "pool.size", "400", "--strategy", "immediate")
                             .text())
                     .contains("as release 2");
-            Centre.until("the veto is reported", () -> centre.ok("", "instances", "valid/orders")
-                    .contains("rejected"));
+            Centre.until(
+                    "the veto is reported",
+                    () -> centre.ok("", "instances", "valid/orders").contains("rejected"));
             assertThat(centre.everywhere("instances", "valid/orders")).contains("size: 400 (expected: <= 100)");
             assertThat(pool.get().size()).isEqualTo(8);
         }

@@ -133,8 +133,9 @@ final class GovernanceIT {
                                                 .toString())
                                 .code()
                         == 0);
-        Centre.until("the scheduled change is released", () -> centre.ok("", "get", "time/orders/app.yaml")
-                .equals("a: 2\n"));
+        Centre.until(
+                "the scheduled change is released",
+                () -> centre.ok("", "get", "time/orders/app.yaml").equals("a: 2\n"));
 
         Instant now = Instant.now();
         centre.ok(
@@ -200,10 +201,12 @@ final class GovernanceIT {
         try (AttuneClient client = centre.client();
                 Config config = client.config(InstanceSpec.of("i1", "live", "orders"))) {
             assertThat(config.get("used")).contains("1");
-            Centre.until("i1 has reported", () -> centre.ok("", "instances", "live/orders")
-                    .contains("applied"));
-            Centre.until("what it reads is known", () -> !centre.ok("", "application", "unused", "live/orders")
-                    .contains("used "));
+            Centre.until(
+                    "i1 has reported",
+                    () -> centre.ok("", "instances", "live/orders").contains("applied"));
+            Centre.until(
+                    "what it reads is known",
+                    () -> !centre.ok("", "application", "unused", "live/orders").contains("used "));
             assertThat(centre.everywhere("instances", "live/orders")).contains("i1", "app.yaml", "applied");
             assertThat(centre.everywhere("file", "impact", "live/shared/base.yaml"))
                     .contains("i1");

@@ -149,8 +149,9 @@ final class ManualEditsTest extends SharedNodeFixture {
             ok("set beside/shop/app.yaml b 2");
             assertThat(ok("apply beside/shop beside")).contains(KEEPS + "b in").doesNotContain("Stopped");
             ok("rollout advance beside 1");
-            Centre.until("the rollout has ended", () -> ok("get beside/shop/app.yaml a")
-                    .equals("2\n"));
+            Centre.until(
+                    "the rollout has ended",
+                    () -> ok("get beside/shop/app.yaml a").equals("2\n"));
 
             ok("apply beside/shop beside");
             assertThat(ok("get beside/shop/app.yaml")).isEqualTo("a: 2\nb: 2\n");

@@ -60,8 +60,9 @@ final class ManyReleasesIT {
                         System.out.printf("%d releases after %.1f s%n", i, (System.nanoTime() - begun) / 1e9);
                 }
                 double published = (System.nanoTime() - begun) / 1e9;
-                Centre.until("all have the last release", () -> followers.stream()
-                        .allMatch(each -> each.config().getInt("release", -1) == releases));
+                Centre.until(
+                        "all have the last release",
+                        () -> followers.stream().allMatch(each -> each.config().getInt("release", -1) == releases));
                 double all = (System.nanoTime() - begun) / 1e9;
                 assertThat(followers).allMatch(each -> each.backwards().get() == 0);
                 assertThat(followers).allMatch(each -> each.newest().get() <= releases);

@@ -33,10 +33,14 @@ final class MergedWritesTest extends VotingFixture {
     }
 
     private void awaitFleet(String... values) {
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(fleet)
-                .map(each -> String.join(
-                        " ", each.getString("size", ""), each.getString("mode", ""), each.getString("trial", "off")))
-                .containsExactlyInAnyOrder(values));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(fleet)
+                        .map(each -> String.join(
+                                " ",
+                                each.getString("size", ""),
+                                each.getString("mode", ""),
+                                each.getString("trial", "off")))
+                        .containsExactlyInAnyOrder(values));
     }
 
     private String release(String edit) {
@@ -132,9 +136,7 @@ final class MergedWritesTest extends VotingFixture {
 
     @Test
     void eachVersion_isValidated_butCannotRefuseAnUrgentWrite() {
-        put(
-                environment + "/orders/schema.json",
-                """
+        put(environment + "/orders/schema.json", """
         {"if": {"properties": {"mode": {"const": "new"}}, "required": ["mode"]}, "then": {"required": ["size"]}}""");
         ok("file settings " + file + " --schema schema.json");
         // Only the schema needs the size.

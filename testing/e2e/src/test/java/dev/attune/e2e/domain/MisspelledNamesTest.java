@@ -128,9 +128,7 @@ final class MisspelledNamesTest extends SharedNodeFixture {
         put("stage/orders/app.schema.json", "{\"properties\": {\"workers\": {\"maximum\": 100}}}");
         put("stage/orders/notes.txt", "a");
         put("stage/orders/unwanted.txt", "a");
-        put(
-                "stage/orders/tuning.policy",
-                """
+        put("stage/orders/tuning.policy", """
             kind: TuningPolicy
             metadata: {name: backlog, app: orders}
             spec: {mode: recommend, key: workers, envelope: [3, 40], goal: {metric: "max(lag, 20s)", below: 500, helps: higher}}

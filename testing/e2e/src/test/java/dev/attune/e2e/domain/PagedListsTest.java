@@ -41,10 +41,7 @@ final class PagedListsTest extends SharedNodeFixture {
         String id = "";
         for (int i = 0; i < 5; i++) {
             put("paged/shop/a.yaml", "v: " + i);
-            id = rest.json(
-                            "POST",
-                            "/api/v1/envs/paged/changes",
-                            """
+            id = rest.json("POST", "/api/v1/envs/paged/changes", """
                     {"message": "wanted", "edits": [{"application": "shop", "file": "b.yaml", "base": 0, "text": "v: 1"}]}""")
                     .required("id")
                     .asText();

@@ -179,9 +179,7 @@ final class PromotedChangesTest extends SharedNodeFixture {
 
     @Test
     void fileOfAProfile_isValidatedMergedWithItsBaseFile() {
-        put(
-                prod + "/app.schema.json",
-                """
+        put(prod + "/app.schema.json", """
                 {"required": ["url"], "additionalProperties": false,
                  "properties": {"url": {}, "tls": {}, "max-size": {"maximum": 9}},
                  "if": {"required": ["tls"]}, "then": {"properties": {"url": {"pattern": "^https"}}}}""");

@@ -13,8 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Writes a protected key in each way that Spring accepts. A new kind of rule needs a decision in {@link #protect}. */
 final class ProtectedKeysTest extends SharedNodeFixture {
-    private static final String SCHEMA =
-            """
+    private static final String SCHEMA = """
         {"$defs": {"pool": {"properties": {"max-size": {"maximum": 100}}}},
          "properties": {"db": {"properties": {"pool": {"$ref": "#/$defs/pool"}, "shards": {"items": {"$ref": "#/$defs/pool"}}}}}}
         """;
@@ -127,9 +126,7 @@ final class ProtectedKeysTest extends SharedNodeFixture {
     @Test
     void deletedGuards_areNamedAndStopTheRollout() {
         put("live/jobs/application.yaml", "workers: 5\nbatch: 1");
-        put(
-                "live/jobs/tuning.policy",
-                """
+        put("live/jobs/tuning.policy", """
             kind: TuningPolicy
             metadata: {name: backlog, app: jobs}
             spec: {mode: recommend, key: workers, envelope: [3, 40], goal: {metric: "max(lag, 20s)", below: 500, helps: higher},
@@ -156,8 +153,9 @@ final class ProtectedKeysTest extends SharedNodeFixture {
     @Test
     void ruleWithoutATarget_isAdviceUntilItsFileArrives() {
         ok("environment settings early --app-approvals later=0");
-        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> assertThat(ok("cluster doctor"))
-                .contains("approvals 0 of early/later matches nothing"));
+        await().atMost(Duration.ofMinutes(2))
+                .untilAsserted(
+                        () -> assertThat(ok("cluster doctor")).contains("approvals 0 of early/later matches nothing"));
 
         put("early/later/a.yaml", "a: 1");
         await().atMost(Duration.ofMinutes(2))
@@ -174,29 +172,27 @@ final class ProtectedKeysTest extends SharedNodeFixture {
         String application = "app" + ++applications;
         String folder = "live/" + application + "/";
         put(folder + spelling.file, spelling.render(1, 5));
-        String saved =
-                switch (kind) {
-                    case SCHEMA -> {
-                        put(folder + "a.schema.json", SCHEMA);
-                        yield ok("file settings " + folder + spelling.file + " --schema a.schema.json");
-                    }
-                    case ENVIRONMENT_KEY ->
-                        ok("file settings " + folder + spelling.file + " --environment-key " + spelling.pattern());
-                    case ROLLOUT_POLICY ->
-                        node.ok(policy(application, spelling.pattern(), ""), "put", folder + "a.policy");
-                    case GUARDS_FROM,
-                            TUNING_POLICY,
-                            POLICY_FILE,
-                            PIN,
-                            PAUSE,
-                            KILL_SWITCH,
-                            APPROVALS,
-                            UNTESTED_KEY,
-                            FREEZE,
-                            EMERGENCY_POLICY,
-                            CHANNEL,
-                            GRANT -> throw new IllegalArgumentException(kind + " does not select the keys of a write");
-                };
+        String saved = switch (kind) {
+            case SCHEMA -> {
+                put(folder + "a.schema.json", SCHEMA);
+                yield ok("file settings " + folder + spelling.file + " --schema a.schema.json");
+            }
+            case ENVIRONMENT_KEY ->
+                ok("file settings " + folder + spelling.file + " --environment-key " + spelling.pattern());
+            case ROLLOUT_POLICY -> node.ok(policy(application, spelling.pattern(), ""), "put", folder + "a.policy");
+            case GUARDS_FROM,
+                    TUNING_POLICY,
+                    POLICY_FILE,
+                    PIN,
+                    PAUSE,
+                    KILL_SWITCH,
+                    APPROVALS,
+                    UNTESTED_KEY,
+                    FREEZE,
+                    EMERGENCY_POLICY,
+                    CHANNEL,
+                    GRANT -> throw new IllegalArgumentException(kind + " does not select the keys of a write");
+        };
         assertThat(saved).containsPattern("covers [12] keys? in 1 file").doesNotContain("warning");
         return application + "/" + spelling.file;
     }

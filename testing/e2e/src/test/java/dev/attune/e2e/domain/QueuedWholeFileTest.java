@@ -37,8 +37,9 @@ final class QueuedWholeFileTest extends VotingFixture {
 
         queueBehind(BASE.replace("=b", "=x"), BASE.replace("=b", "=y"));
 
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(ok("rollout show " + environment + " 2"))
-                .contains("changed the same lines of routes"));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(ok("rollout show " + environment + " 2"))
+                        .contains("changed the same lines of routes"));
         assertThat(ok("get " + file)).contains("routes[1]=x");
     }
 

@@ -44,8 +44,9 @@ final class RestoreHoldTest extends SharedNodeFixture {
             put("due/pay/a.yaml", "v: saved\n");
             client.config(InstanceSpec.of("i1", "due", "pay"));
             ok("release due --set pay/a.yaml:v=staged --strategy staged --stage 1:3600");
-            await().pollInterval(Duration.ofMillis(500)).atMost(TIMEOUT).until(() -> ok("rollout list due -o json")
-                    .contains("\"STAGE\""));
+            await().pollInterval(Duration.ofMillis(500))
+                    .atMost(TIMEOUT)
+                    .until(() -> ok("rollout list due -o json").contains("\"STAGE\""));
             id = backUpWithCancelledChange("due");
         }
 
@@ -57,12 +58,15 @@ final class RestoreHoldTest extends SharedNodeFixture {
             awaitScheduler(cli, "due");
             assertThat(ok(cli, "rollout list due")).contains("paused");
             assertThat(ok(cli, "get due/cart/a.yaml")).contains("saved");
-            await().pollInterval(Duration.ofMillis(500)).atMost(TIMEOUT).untilAsserted(() -> assertThat(diagnose(cli))
-                    .contains("change release due " + id)
-                    .doesNotContain(future, "on hold"));
+            await().pollInterval(Duration.ofMillis(500))
+                    .atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(diagnose(cli))
+                            .contains("change release due " + id)
+                            .doesNotContain(future, "on hold"));
             ok(cli, "change release due " + id);
-            await().pollInterval(Duration.ofMillis(500)).atMost(TIMEOUT).untilAsserted(() -> assertThat(diagnose(cli))
-                    .doesNotContain(id));
+            await().pollInterval(Duration.ofMillis(500))
+                    .atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(diagnose(cli)).doesNotContain(id));
         }
     }
 
@@ -92,12 +96,14 @@ final class RestoreHoldTest extends SharedNodeFixture {
                 InProcessCli cli = connect(temporary);
                 ok(cli, "put one/probe/announced.txt --text a");
                 awaitScheduler(cli, "one");
-                await().pollInterval(Duration.ofMillis(500)).atMost(TIMEOUT).until(() -> diagnose(cli)
-                        .contains("on hold"));
+                await().pollInterval(Duration.ofMillis(500))
+                        .atMost(TIMEOUT)
+                        .until(() -> diagnose(cli).contains("on hold"));
                 assertThat(received).noneMatch(each -> each.contains("announced.txt"));
                 ok(cli, "cluster accept-restore");
-                await().pollInterval(Duration.ofMillis(500)).atMost(TIMEOUT).until(() -> received.toString()
-                        .contains("announced.txt"));
+                await().pollInterval(Duration.ofMillis(500))
+                        .atMost(TIMEOUT)
+                        .until(() -> received.toString().contains("announced.txt"));
                 awaitScheduler(cli, "accepted");
                 ok(cli, "environment export one/cart cart.zip");
             }
@@ -118,8 +124,9 @@ final class RestoreHoldTest extends SharedNodeFixture {
         Instant overdue = Instant.now().plusSeconds(2);
         ok("cluster snapshot save " + environment + ".snapshot");
         ok("change close " + environment + " " + id);
-        await().pollInterval(Duration.ofMillis(500)).atMost(TIMEOUT).until(() -> Instant.now()
-                .isAfter(overdue));
+        await().pollInterval(Duration.ofMillis(500))
+                .atMost(TIMEOUT)
+                .until(() -> Instant.now().isAfter(overdue));
         return id;
     }
 

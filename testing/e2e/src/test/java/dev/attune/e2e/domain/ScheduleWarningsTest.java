@@ -14,8 +14,7 @@ final class ScheduleWarningsTest extends VotingFixture {
     @Test
     void killSwitch_namesTheLaunchOfItsFlag() throws Exception {
         String flags = environment + "/orders/flags.json";
-        String flag =
-                """
+        String flag = """
                 {"state": "ENABLED", "variants": {"on": true, "off": false}, "defaultVariant": "off", "targeting": {"if": [true, "on", "off"]}}""";
         put(flags, "{\"flags\": {\"pay\": " + flag + ", \"pay.later\": " + flag + "}}");
         String launch = create("flags.json:flags.pay.defaultVariant=on");

@@ -32,10 +32,7 @@ final class SharedRulesTest extends SharedNodeFixture {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     spring: {Data_Source: {url: x}} | 1
                     {"spring.d\\u0061tasource.url": x} | 1
                     {spring: datasource} | 0

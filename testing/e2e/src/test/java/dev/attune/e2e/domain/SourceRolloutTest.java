@@ -52,9 +52,10 @@ final class SourceRolloutTest extends VotingFixture {
     }
 
     private void awaitFleet(String... values) {
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(fleet)
-                .map(each -> each.getString("size", "") + " " + each.getString("log", ""))
-                .containsExactlyInAnyOrder(values));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(fleet)
+                        .map(each -> each.getString("size", "") + " " + each.getString("log", ""))
+                        .containsExactlyInAnyOrder(values));
     }
 
     private void abort() {

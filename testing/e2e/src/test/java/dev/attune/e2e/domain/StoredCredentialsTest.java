@@ -93,8 +93,9 @@ final class StoredCredentialsTest extends SharedNodeFixture {
                 .contains("size=2")
                 .doesNotContain("stored-");
         assertThat(ok("get old/a/app.properties db.password")).isEqualTo("stored-two\n");
-        await().atMost(Duration.ofMinutes(1)).until(() -> ok("cluster doctor")
-                .contains("old/a has credentials in plaintext: app.properties:db.password"));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> ok("cluster doctor")
+                        .contains("old/a has credentials in plaintext: app.properties:db.password"));
 
         assertThat(ok("secret encrypt old/a")).contains("releases [1, 2, 3]", "attune file purge old/a/app.properties");
 

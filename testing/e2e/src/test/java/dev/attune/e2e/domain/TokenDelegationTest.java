@@ -53,10 +53,7 @@ final class TokenDelegationTest extends SharedNodeFixture {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             pay/x --days 9 --grant lim/pay/*:edit                           | only grants
             pay/x --days 9 --grant lim/pay/*:admin                          | only grants
             pay/x --days 9 --grant lim/pay/*:read,issue-token               | only grants

@@ -37,13 +37,9 @@ final class UncheckedProtectionsTest extends SharedNodeFixture {
     void applyRepository() throws Exception {
         name = "e" + ++environments;
         git = GitRepository.create(directory.resolve(name));
-        write(
-                name + "/config/attune.json",
-                """
+        write(name + "/config/attune.json", """
                 {"files": [{"application": "orders", "file": "app.yaml", "schema": "schema.json"}]}""");
-        write(
-                name + "/config/orders/default/schema.json",
-                """
+        write(name + "/config/orders/default/schema.json", """
                 {"properties": {"size": {"maximum": 100}}}""");
         git.commit("founder", FILE, "size: 1\n");
         assertThat(ok(apply(name) + STRICT) + ok(apply(name))).doesNotContain("warning");

@@ -296,8 +296,9 @@ final class UndoOneWriteTest extends VotingFixture {
     private long stage() throws Exception {
         List<Config> fleet = List.of(connect("i1", new Pool()), connect("i2", new Pool()));
         ok("release " + environment + " --set orders/app.properties:size=2 --strategy staged --stage 1:3600");
-        await().atMost(Duration.ofMinutes(1)).until(() -> fleet.stream()
-                .anyMatch(each -> each.getString("size", "").equals("2")));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> fleet.stream()
+                        .anyMatch(each -> each.getString("size", "").equals("2")));
         return findNewest();
     }
 

@@ -32,8 +32,9 @@ final class WorkflowGuideTest extends SharedNodeFixture {
                         .replace("'", "")
                         .replace("--token-file ", "--token-file " + directory + "/");
                 if (command.contains("$CHANGE")) {
-                    Centre.until("the approval is announced", () -> !receiver.bodies()
-                            .isEmpty());
+                    Centre.until(
+                            "the approval is announced",
+                            () -> !receiver.bodies().isEmpty());
                     assertThat(ok("get prod/orders/application.properties")).contains("pool.size=8");
                     command = command.replace(
                             "$CHANGE",

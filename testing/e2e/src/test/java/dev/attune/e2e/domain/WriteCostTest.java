@@ -70,10 +70,13 @@ final class WriteCostTest extends VotingFixture {
             put(routes, listRoutes(31, 30));
             String undone = "/api/v1/envs/" + environment + "/undo?write=" + findLastWrite();
             String path = "/api/v1/envs/" + environment + "/apps/gateway/files/routes" + round + ".yaml";
-            write = Math.min(write, measureAllocation(() -> rest().sendAsync("PUT", path, listRoutes(31, 32))
-                    .join()));
-            undo = Math.min(undo, measureAllocation(() -> rest().sendAsync("POST", undone, "")
-                    .join()));
+            write = Math.min(
+                    write,
+                    measureAllocation(() ->
+                            rest().sendAsync("PUT", path, listRoutes(31, 32)).join()));
+            undo = Math.min(
+                    undo,
+                    measureAllocation(() -> rest().sendAsync("POST", undone, "").join()));
             assertThat(ok("get " + routes)).isEqualToIgnoringWhitespace(listRoutes(30, 32));
         }
 

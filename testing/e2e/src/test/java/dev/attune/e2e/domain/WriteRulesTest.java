@@ -315,9 +315,11 @@ final class WriteRulesTest extends SharedNodeFixture {
     }
 
     private Named<Write> command(String... lines) {
-        return Named.of(lines[0], environment -> Stream.of(lines)
-                .map(line -> run(node.cli(), line.replace("ENV", environment)))
-                .collect(Collectors.joining()));
+        return Named.of(
+                lines[0],
+                environment -> Stream.of(lines)
+                        .map(line -> run(node.cli(), line.replace("ENV", environment)))
+                        .collect(Collectors.joining()));
     }
 
     private Named<Write> change(String edit) {

@@ -28,8 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A write of a whole file gets the same warnings and notes, whichever way it takes. */
 final class WriteWarningsTest extends VotingFixture {
-    private static final String POLICY =
-            """
+    private static final String POLICY = """
             kind: TuningPolicy
             metadata: {name: pool, app: orders}
             spec:

@@ -546,7 +546,9 @@ final class AgentIT {
                         List.of(Map.of("application", application, "file", file, "text", text))));
         String path = "/api/v1/envs/prod/rollouts/"
                 + rest.json("POST", "/api/v1/envs/prod/rollouts", body).path("number");
-        return await().atMost(TIMEOUT).until(() -> rest.json("GET", path, ""), rollout -> rollout.path("ended")
-                .asBoolean());
+        return await().atMost(TIMEOUT)
+                .until(
+                        () -> rest.json("GET", path, ""),
+                        rollout -> rollout.path("ended").asBoolean());
     }
 }

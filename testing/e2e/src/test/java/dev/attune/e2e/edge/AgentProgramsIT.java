@@ -126,9 +126,10 @@ final class AgentProgramsIT {
         awaitResponse(ports, "two");
 
         Files.writeString(edited, "typo", StandardOpenOption.APPEND);
-        await().atMost(TIMEOUT).until(() -> rest.json("GET", "/api/v1/envs/prod/apps/nginx/instances", "")
-                .toString()
-                .contains("modified on the host"));
+        await().atMost(TIMEOUT)
+                .until(() -> rest.json("GET", "/api/v1/envs/prod/apps/nginx/instances", "")
+                        .toString()
+                        .contains("modified on the host"));
         assertThat(attune.runOrFail("instances", "prod/nginx")).containsPattern("new.conf \\(modified .*restored");
         assertThat(edited).hasContent("return 200 two;");
     }
@@ -230,8 +231,9 @@ final class AgentProgramsIT {
                         + " s/listen 80/listen 127.0.0.1:" + Ports.free() + "/' sites-available/default");
         String nginx = "/usr/sbin/nginx -e stderr -c " + home + "/etc/nginx/nginx.conf";
         startProgram(home, nginx + " -g 'daemon off;'");
-        await().atMost(TIMEOUT).until(() -> !shell(home, "pgrep -P \"$(cat run/nginx.pid)\" 2> /dev/null || true")
-                .isEmpty());
+        await().atMost(TIMEOUT)
+                .until(() -> !shell(home, "pgrep -P \"$(cat run/nginx.pid)\" 2> /dev/null || true")
+                        .isEmpty());
         Path script = Path.of("../../dist/src/files/reload-nginx.sh").toAbsolutePath();
         startAgent("nginx", home, port, "--check", nginx + " -t", "--reload", "sh " + script + " ../../run/nginx.pid");
         return home;
@@ -478,10 +480,11 @@ final class AgentProgramsIT {
     }
 
     private void awaitStatus(String application, String text) {
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(
-                        rest.json("GET", "/api/v1/envs/prod/apps/" + application + "/instances", "")
-                                .toString())
-                .contains(text));
+        await().atMost(TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(rest.json("GET", "/api/v1/envs/prod/apps/" + application + "/instances", "")
+                                        .toString())
+                                .contains(text));
     }
 
     private String asPostgres(Path home, String script) throws Exception {
@@ -566,7 +569,9 @@ final class AgentProgramsIT {
         String body = new ObjectMapper().writeValueAsString(Map.of("strategy", "atomic", "files", files));
         String path = "/api/v1/envs/prod/rollouts/"
                 + rest.json("POST", "/api/v1/envs/prod/rollouts", body).path("number");
-        return await().atMost(TIMEOUT).until(() -> rest.json("GET", path, ""), rollout -> rollout.path("ended")
-                .asBoolean());
+        return await().atMost(TIMEOUT)
+                .until(
+                        () -> rest.json("GET", path, ""),
+                        rollout -> rollout.path("ended").asBoolean());
     }
 }

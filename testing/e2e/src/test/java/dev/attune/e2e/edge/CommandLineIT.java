@@ -116,8 +116,9 @@ final class CommandLineIT {
             await().atMost(TIMEOUT)
                     .until(() -> watch.errors().contains("watching")
                             && agent.errors().contains("managing"));
-            await().atMost(TIMEOUT).until(() -> attune.runOrFail("instances", "prod", "--restart-required")
-                    .contains("once1"));
+            await().atMost(TIMEOUT)
+                    .until(() -> attune.runOrFail("instances", "prod", "--restart-required")
+                            .contains("once1"));
 
             attune.runOrFail("token", "revoke", token.path("id").asText());
 
@@ -167,23 +168,27 @@ final class CommandLineIT {
                 "-c",
                 "echo \"$$ $GREETING\" >> " + trail + "; exec sleep 600");
         try (exec) {
-            await("the program started").atMost(TIMEOUT).until(() -> Files.readString(trail)
-                    .contains(" hello"));
+            await("the program started")
+                    .atMost(TIMEOUT)
+                    .until(() -> Files.readString(trail).contains(" hello"));
             long first = Long.parseLong(Files.readString(trail).split(" ", 2)[0]);
 
             attune.runOrFail("put", "prod/restart/application.properties", "--text", "greeting=hi");
 
-            await("the program restarted").atMost(TIMEOUT).until(() -> Files.readString(trail)
-                    .contains(" hi\n"));
+            await("the program restarted")
+                    .atMost(TIMEOUT)
+                    .until(() -> Files.readString(trail).contains(" hi\n"));
             assertThat(ProcessHandle.of(first).map(ProcessHandle::isAlive).orElse(false))
                     .isFalse();
             String[] lines = Files.readString(trail).split("\n", -1);
             long second = Long.parseLong(lines[1].split(" ", 2)[0]);
             exec.signal("TERM");
             exec.awaitExit(TIMEOUT);
-            await("its program is gone").atMost(TIMEOUT).until(() -> ProcessHandle.of(second)
-                    .map(each -> !each.isAlive())
-                    .orElse(true));
+            await("its program is gone")
+                    .atMost(TIMEOUT)
+                    .until(() -> ProcessHandle.of(second)
+                            .map(each -> !each.isAlive())
+                            .orElse(true));
         }
     }
 
@@ -203,13 +208,15 @@ final class CommandLineIT {
                 "trap 'echo told >> " + trail + "' USR1; echo ready >> " + trail + "; until [ -e " + stop
                         + " ]; do sleep 0.1; done; exit 7");
         try (exec) {
-            await("the program started").atMost(TIMEOUT).until(() -> Files.readString(trail)
-                    .contains("ready"));
+            await("the program started")
+                    .atMost(TIMEOUT)
+                    .until(() -> Files.readString(trail).contains("ready"));
 
             attune.runOrFail(
                     "put", "prod/signal/application.properties", "--text", "greeting=hi", "--strategy", "immediate");
-            await("the signal").atMost(TIMEOUT).until(() -> Files.readString(trail)
-                    .contains("told"));
+            await("the signal")
+                    .atMost(TIMEOUT)
+                    .until(() -> Files.readString(trail).contains("told"));
             Files.createFile(stop);
 
             assertThat(exec.awaitExit(TIMEOUT)).isEqualTo(7);

@@ -83,12 +83,15 @@ final class FanOutIT {
 
             for (int release = 1; release <= RELEASES; release++) publish(publisher, release, bytes);
             String newest = Integer.toString(RELEASES);
-            await("all have release " + newest).atMost(patience).until(() -> all.stream()
-                    .allMatch(each -> each.getString("release", "").equals(newest)));
+            await("all have release " + newest)
+                    .atMost(patience)
+                    .until(() -> all.stream()
+                            .allMatch(each -> each.getString("release", "").equals(newest)));
             assertThat(told.get()).isLessThanOrEqualTo(1);
             goOn.countDown();
-            await("the slow one has it too").atMost(patience).until(() -> standing.getString("release", "")
-                    .equals(newest));
+            await("the slow one has it too")
+                    .atMost(patience)
+                    .until(() -> standing.getString("release", "").equals(newest));
         } finally {
             opened.forEach(AttuneClient::close);
         }

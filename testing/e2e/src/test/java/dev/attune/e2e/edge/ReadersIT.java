@@ -125,7 +125,8 @@ final class ReadersIT {
     /** Publishes a value and waits until the readers have it. */
     private static void change(AttuneClient client, Coordinate file, Config config, String value) throws Exception {
         client.files().publish(file, Bytes.utf8("greeting=" + value + "\n"), "").get(40, TimeUnit.SECONDS);
-        await("greeting=" + value).atMost(Duration.ofMinutes(1)).until(() -> config.getString("greeting", "")
-                .equals(value));
+        await("greeting=" + value)
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> config.getString("greeting", "").equals(value));
     }
 }

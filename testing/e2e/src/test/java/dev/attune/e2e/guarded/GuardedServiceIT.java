@@ -20,8 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @OnlyInLongRun
 final class GuardedServiceIT {
-    private static final String GUARDS =
-            """
+    private static final String GUARDS = """
             guards:
               - {name: errors, counts: ['http_server_requests_seconds{uri="/delivery", outcome="SERVER_ERROR"}', 'http_server_requests_seconds{uri="/delivery"}'], margin: 50%, critical: true}
               - {name: new-errors, newErrorTemplate: true}

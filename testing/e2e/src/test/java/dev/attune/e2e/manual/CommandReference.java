@@ -28,8 +28,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Renders the command reference as Markdown from the picocli model. */
 final class CommandReference {
-    private static final String INTRODUCTION =
-            """
+    private static final String INTRODUCTION = """
             # Command reference
 
             <!-- Generated from the commands' help texts. Do not edit. To regenerate, run:

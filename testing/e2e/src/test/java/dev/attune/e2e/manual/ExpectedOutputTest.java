@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 final class ExpectedOutputTest {
-    private static final String PAGE =
-            """
+    private static final String PAGE = """
             Text.
 
                 attune list
@@ -22,8 +21,7 @@ final class ExpectedOutputTest {
             host-… rejected it
             ```
             """;
-    private static final String ACTUAL =
-            """
+    private static final String ACTUAL = """
             released a as release 1 at revision 17
             warning: not shown
             1  current  7  2031-01-02 03:04:05  0123456789ab

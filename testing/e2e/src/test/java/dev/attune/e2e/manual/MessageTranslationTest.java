@@ -52,8 +52,9 @@ final class MessageTranslationTest {
         for (String folder : List.of("model", "domain", "server", "clients"))
             sources.addAll(findSources(root.resolve(folder)));
         // A renamed package must not drop out unnoticed.
-        assertThat(SHOWN_PACKAGES).allMatch(name -> sources.stream()
-                .anyMatch(each -> each.toString().replace('\\', '/').contains("/dev/attune/" + name + "/")));
+        assertThat(SHOWN_PACKAGES)
+                .allMatch(name -> sources.stream()
+                        .anyMatch(each -> each.toString().replace('\\', '/').contains("/dev/attune/" + name + "/")));
         Map<String, Path> untranslated = MessageExtractor.extract(sources);
         int all = untranslated.size();
 

@@ -84,8 +84,9 @@ class EveryDoorTest {
 
     @TestFactory
     Stream<DynamicTest> everyDoor_getsTheChecksOfItsRow() {
-        Stream<DynamicTest> doors = Door.listAll().stream().flatMap(door -> Stream.of(Effect.values())
-                .map(effect -> dynamicTest(effect + ": " + door, () -> new Trial().check(door, effect))));
+        Stream<DynamicTest> doors = Door.listAll().stream()
+                .flatMap(door -> Stream.of(Effect.values())
+                        .map(effect -> dynamicTest(effect + ": " + door, () -> new Trial().check(door, effect))));
         return Stream.concat(
                 doors, Stream.of(dynamicTest("every route is a door, or has a reason", this::checkRoutes)));
     }

@@ -266,10 +266,7 @@ class IntendedWritesTest {
 
     @Test
     void freezesAndRolloutPolicies_hold() {
-        send(
-                "PUT",
-                "/apps/shop/files/own.policy?strategy=immediate",
-                """
+        send("PUT", "/apps/shop/files/own.policy?strategy=immediate", """
                 kind: RolloutPolicy
                 metadata: {name: own, app: shop}
                 spec: {match: {keys: [status]}, stages: [1, 100%], stage: {minTime: 60s}, bake: 0s}

@@ -171,8 +171,9 @@ class LostUpdateTest {
         assertThat(Stream.of(send(update, 1, stale), send(update, 3, stale))
                         .map(each -> each.join().statusCode()))
                 .as("at once")
-                .satisfiesExactlyInAnyOrder(status -> assertThat(status).isLessThan(300), status -> assertThat(status)
-                        .isEqualTo(412));
+                .satisfiesExactlyInAnyOrder(
+                        status -> assertThat(status).isLessThan(300),
+                        status -> assertThat(status).isEqualTo(412));
         RestClient fresh = readTag(update);
 
         HttpResponse<String> late = send(update, 2, stale).join();

@@ -52,16 +52,12 @@ class ProtectionBesidePoliciesTest {
         put(ProtectedFile.MAIL.toPath(), "a=0");
         put("/apps/shop/files/imports.yaml", "attune.import: platform/shared.yaml");
         put("/apps/mail/files/imports.yaml", "attune.import: platform/shared.yaml");
-        put(
-                "/apps/mail/files/own.policy",
-                """
+        put("/apps/mail/files/own.policy", """
                 kind: RolloutPolicy
                 metadata: {name: own, app: mail}
                 spec: {match: {keys: ['*']}, stages: [100%], stage: {minTime: 1s}, bake: 0s}
                 """);
-        put(
-                "/apps/shop/files/pool.policy",
-                """
+        put("/apps/shop/files/pool.policy", """
                 kind: TuningPolicy
                 metadata: {name: pool, app: shop}
                 spec:

@@ -262,8 +262,9 @@ class SecrecyModelTest {
         }
 
         private Map<String, Set<String>> readLines() {
-            return FILES.stream().collect(Collectors.toMap(file -> file, file -> listAssignments(read(file))
-                    .collect(Collectors.toSet())));
+            return FILES.stream()
+                    .collect(Collectors.toMap(
+                            file -> file, file -> listAssignments(read(file)).collect(Collectors.toSet())));
         }
 
         /** Returns the keys for all profiles. */

@@ -22,8 +22,7 @@ import java.util.function.Function;
 
 /** Runs the real tuning engine with one threshold policy, on a metric that the test sets. */
 final class SteppedPolicy implements PolicySignals {
-    static final String TEXT =
-            """
+    static final String TEXT = """
             kind: TuningPolicy
             metadata: {name: pool, app: shop}
             spec:
@@ -32,8 +31,7 @@ final class SteppedPolicy implements PolicySignals {
               key: pool
               steps: {when: 'avg(load, 30s) > 0.5', for: 0s, set: %s}
               return: {for: 0s}
-            """
-                    .formatted(Key.TUNED);
+            """.formatted(Key.TUNED);
 
     private static final MemberId NODE = new MemberId("n1");
     private static final List<String> REPORTERS = List.of("shop-1", "shop-2");

@@ -122,12 +122,7 @@ class WriteRecordTest {
     @Test
     void applicationWhoseNameIsInTheReason_isNotHarmed() {
         String change = "/changes/"
-                + Json.tree(
-                                Bytes.utf8(
-                                        send(
-                                                "POST",
-                                                "/changes",
-                                                """
+                + Json.tree(Bytes.utf8(send("POST", "/changes", """
                 {"edits": [{"application": "shop", "file": "app.yaml", "base": 1, "text": "status: 503"},
                            {"application": "mail", "file": "app.properties", "base": 1, "text": "page=20"}]}""")))
                         .path("id")

@@ -102,10 +102,7 @@ class WriterControlTest {
     @Test
     void severalKeysInAProtectedEnvironment_getOneTest() {
         protect();
-        send(
-                "POST",
-                SHOP + "/keys",
-                """
+        send("POST", SHOP + "/keys", """
                 {"edits": [{"key": "status", "value": "201"}, {"key": "pool", "remove": true}]}""");
 
         assertThat(read()).isEqualTo(FIRST);

@@ -91,8 +91,10 @@ final class ParsingLoadIT {
                 if (status != 201) continue;
 
                 String compare = "/api/v1/envs/prod/compare?from=test&application=orders&file=" + each.getKey();
-                await(file).atMost(TIMEOUT).until(() -> Set.of(200, 413)
-                        .contains(api.send("GET", compare, "").statusCode()));
+                await(file)
+                        .atMost(TIMEOUT)
+                        .until(() -> Set.of(200, 413)
+                                .contains(api.send("GET", compare, "").statusCode()));
             }
         }
     }
@@ -193,9 +195,10 @@ final class ParsingLoadIT {
             for (int i = 0; i < 30; i++) api.call("PUT", FILES + i + ".properties", "k=" + "v".repeat(1 << 20));
             String imports =
                     "attune.import=" + join(30, i -> "," + i + ".properties").substring(1);
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(
-                            api.send("PUT", FILES + "all.properties", imports).body())
-                    .contains("TOO_LARGE", "depends on"));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(api.send("PUT", FILES + "all.properties", imports)
+                                    .body())
+                            .contains("TOO_LARGE", "depends on"));
         }
     }
 

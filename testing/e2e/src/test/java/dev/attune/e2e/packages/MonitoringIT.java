@@ -37,8 +37,7 @@ final class MonitoringIT {
     private static final Path SHIPPED = ROOT.resolve("dist/src/monitoring");
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
    global: {scrape_interval: 1s, evaluation_interval: 1s}
    rule_files: ['%s']
    scrape_configs:
@@ -113,11 +112,7 @@ final class MonitoringIT {
     /** The metrics of policies exist only while a policy runs. */
     private static void startPolicy(CliProcess attune) throws Exception {
         attune.runOrFail("put", "prod/orders/application.yaml", "--text", "pool.size: 4");
-        attune.runOrFail(
-                "put",
-                "prod/orders/pool.policy",
-                "--text",
-                """
+        attune.runOrFail("put", "prod/orders/pool.policy", "--text", """
                     kind: TuningPolicy
                     metadata: {name: pool, app: orders}
                     spec: {key: pool.size, envelope: [2, 30], goal: {metric: 'avg(waiting, 30s)', below: 1, helps: higher}}
@@ -154,9 +149,10 @@ final class MonitoringIT {
                 "attune_write_seconds_sum > 0",
                 "attune_request_seconds_count{route='tokenCreate'} == 1"));
         for (String each : queries)
-            await(each).atMost(SOON).until(() -> !query(
-                            each.replace("$job", "attune").replace("$__rate_interval", "1m"))
-                    .isEmpty());
+            await(each)
+                    .atMost(SOON)
+                    .until(() -> !query(each.replace("$job", "attune").replace("$__rate_interval", "1m"))
+                            .isEmpty());
         assertThat(ask("rules").findValuesAsText("health")).containsOnly("ok");
     }
 
@@ -175,8 +171,9 @@ final class MonitoringIT {
     }
 
     private void awaitAlerts(String... names) {
-        await().atMost(SOON).ignoreExceptions().untilAsserted(() -> assertThat(alerts())
-                .contains(names));
+        await().atMost(SOON)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(alerts()).contains(names));
     }
 
     private List<String> alerts() throws Exception {

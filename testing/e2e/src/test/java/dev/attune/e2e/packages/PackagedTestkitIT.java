@@ -44,8 +44,10 @@ final class PackagedTestkitIT {
     }
 
     private Path createProject(String boot, String webStarter) throws IOException {
-        Path shop = ShopProject.create(directory, pom -> pom.replaceFirst("<version>[^<]+", "<version>" + boot)
-                .replace("starter-web<", "starter-" + webStarter + "<"));
+        Path shop = ShopProject.create(
+                directory,
+                pom -> pom.replaceFirst("<version>[^<]+", "<version>" + boot)
+                        .replace("starter-web<", "starter-" + webStarter + "<"));
         for (String test : List.of("SliceTest.java", "WithoutServerTest.java"))
             Files.copy(
                     Path.of("src/test/testkit", test),

@@ -23,8 +23,7 @@ final class RepositoryIT {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final String VERSION = "0.0.1";
 
-    private static final String POM =
-            """
+    private static final String POM = """
             <project>
               <modelVersion>4.0.0</modelVersion>
               <groupId>shop</groupId><artifactId>shop</artifactId><version>1</version>
@@ -34,8 +33,7 @@ final class RepositoryIT {
               </dependencies>
             </project>
             """;
-    private static final String PROGRAM =
-            """
+    private static final String PROGRAM = """
             public class Shop {
                 public static void main(String[] given) {
                     var client = dev.attune.client.AttuneClient.builder()

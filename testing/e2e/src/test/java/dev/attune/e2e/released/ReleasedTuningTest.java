@@ -36,8 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ReleasedTuningTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
-    private static final String THRESHOLD =
-            """
+    private static final String THRESHOLD = """
             kind: TuningPolicy
             metadata: {name: p, app: climb}
             spec: {mode: auto, key: size, steps: {when: 'true', for: 0s, set: 50}}
@@ -66,25 +65,27 @@ final class ReleasedTuningTest {
     }
 
     private static void checkDoctor(InProcessCli cli) {
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(
-                        cli.run("", "cluster", "doctor").out().replaceAll("\\s+", " "))
-                .contains(
-                        "attune tune resume prod/gain/p",
-                        "attune tune resume prod/staged/p",
-                        "attune tune resume prod/limit/p",
-                        "attune tune resume prod/deployed/p",
-                        "attune tune resume prod/flag/p",
-                        "attune tune resume prod/profiled/p",
-                        "attune tune unpin prod/stopped size",
-                        "Policy prod/climb/p is paused, and its key keeps its value: maximize was removed",
-                        "Policy prod/holdout/p is paused")
-                .doesNotContain("prod/steady", "prod/shadow"));
+        await().atMost(TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(cli.run("", "cluster", "doctor").out().replaceAll("\\s+", " "))
+                                .contains(
+                                        "attune tune resume prod/gain/p",
+                                        "attune tune resume prod/staged/p",
+                                        "attune tune resume prod/limit/p",
+                                        "attune tune resume prod/deployed/p",
+                                        "attune tune resume prod/flag/p",
+                                        "attune tune resume prod/profiled/p",
+                                        "attune tune unpin prod/stopped size",
+                                        "Policy prod/climb/p is paused, and its key keeps its value: maximize was removed",
+                                        "Policy prod/holdout/p is paused")
+                                .doesNotContain("prod/steady", "prod/shadow"));
     }
 
     private static void checkValues(InProcessCli cli) {
         // The leader needs several iterations over all applications to end the trial.
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(cli.ok("", "tune", "list", "prod", "-o", "json"))
-                .doesNotContain("\"rollout\""));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(cli.ok("", "tune", "list", "prod", "-o", "json"))
+                        .doesNotContain("\"rollout\""));
         Map.of(
                         "climb",
                         "39",

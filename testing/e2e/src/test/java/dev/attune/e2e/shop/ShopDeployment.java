@@ -122,17 +122,12 @@ final class ShopDeployment implements AutoCloseable {
     }
 
     private void startPrometheus() throws IOException {
-        Files.writeString(
-                directory.resolve("prometheus.yml"),
-                """
+        Files.writeString(directory.resolve("prometheus.yml"), """
     global: {scrape_interval: %sms}
     scrape_configs: [{job_name: shop, metrics_path: /actuator/prometheus, static_configs: [{targets: %s}]}]
-    """
-                        .formatted(
-                                scrapeMillis(),
-                                ports.stream()
-                                        .map(port -> "'127.0.0.1:" + port + "'")
-                                        .toList()));
+    """.formatted(
+                        scrapeMillis(),
+                        ports.stream().map(port -> "'127.0.0.1:" + port + "'").toList()));
         processes.push(ProcessLauncher.of(
                         "prometheus",
                         "--config.file=prometheus.yml",

@@ -56,15 +56,19 @@ final class TuningGuideIT {
 
     private void tunePool(ShopDeployment shop) throws Exception {
         shop.load().begin(new ShopLoad.Demand("too much for two connections", 8, 0.5));
-        shop.await("a policy is suggested", () -> shop.cli()
-                .ok("", "tune", "suggest", ShopDeployment.APPLICATION)
-                .contains("preset: connection-pool"));
+        shop.await(
+                "a policy is suggested",
+                () -> shop.cli()
+                        .ok("", "tune", "suggest", ShopDeployment.APPLICATION)
+                        .contains("preset: connection-pool"));
         runUpTo(shop, "tune describe");
         shop.await("the pools have grown", () -> shop.poolSize() > 2);
-        shop.await("the goal is met", () -> shop.cli()
-                .ok("", "tune", "explain", "prod/shop/pool", "--all")
-                .lines()
-                .anyMatch(line -> line.contains("as the goal is met") && !line.contains("size at 2,")));
+        shop.await(
+                "the goal is met",
+                () -> shop.cli()
+                        .ok("", "tune", "explain", "prod/shop/pool", "--all")
+                        .lines()
+                        .anyMatch(line -> line.contains("as the goal is met") && !line.contains("size at 2,")));
         String explained = runUpTo(shop, "tune explain");
         System.out.println(explained);
         assertThat(explained).contains("changes " + POOL + " from 2", "as the goal is missed", "measured");
@@ -121,8 +125,7 @@ final class TuningGuideIT {
     }
 
     private static void checkWarnings(ShopDeployment shop) throws Exception {
-        String doubtful =
-                """
+        String doubtful = """
                 kind: TuningPolicy
                 metadata: {name: doubtful, app: shop}
                 spec:
@@ -165,10 +168,12 @@ final class TuningGuideIT {
         assertThat(shop.cli().ok("", "tune", "list", "prod")).contains("off: prod, by", "incident");
 
         shop.cli().ok("", "file", "delete", "prod/shop/pool.policy");
-        shop.await("the suggestion is saved", () -> shop.cli()
-                .run("", "tune", "suggest", ShopDeployment.APPLICATION, "--save")
-                .text()
-                .contains("released prod/shop/pool.policy"));
+        shop.await(
+                "the suggestion is saved",
+                () -> shop.cli()
+                        .run("", "tune", "suggest", ShopDeployment.APPLICATION, "--save")
+                        .text()
+                        .contains("released prod/shop/pool.policy"));
     }
 
     private void reactToErrors(ShopDeployment shop) throws Exception {

@@ -66,9 +66,10 @@ final class RollingRestartIT {
             List<Integer> ports = List.of(Ports.free(), Ports.free(), Ports.free());
             for (int port : ports) supervisors.add(supervise(cluster, port));
             for (int port : ports)
-                await().atMost(TIMEOUT).until(() -> RestClient.of("127.0.0.1:" + port)
-                        .tryGet("/greeting")
-                        .isPresent());
+                await().atMost(TIMEOUT)
+                        .until(() -> RestClient.of("127.0.0.1:" + port)
+                                .tryGet("/greeting")
+                                .isPresent());
             startLoad(startNginx(ports));
 
             ProcessResult valid = release(cli, "spring.task.execution.pool.queue-capacity=32");
@@ -130,9 +131,7 @@ final class RollingRestartIT {
         String servers = ports.stream()
                 .map(each -> "server 127.0.0.1:" + each + " max_fails=0;")
                 .collect(Collectors.joining(" "));
-        Path config = Files.writeString(
-                directory.resolve("nginx.conf"),
-                """
+        Path config = Files.writeString(directory.resolve("nginx.conf"), """
                 daemon off; master_process off; pid nginx.pid; events {}
                 http {
                   access_log off;
@@ -141,8 +140,7 @@ final class RollingRestartIT {
                   upstream orders { %s }
                   server { listen 127.0.0.1:%s; location / { proxy_pass http://orders; } }
                 }
-                """
-                        .formatted(servers, port));
+                """.formatted(servers, port));
         processes.add(ProcessLauncher.of("nginx", "-e", "stderr", "-p", directory.toString(), "-c", config.toString())
                 .start());
         RestClient proxy = RestClient.of("127.0.0.1:" + port).withTimeout(Duration.ofSeconds(60));

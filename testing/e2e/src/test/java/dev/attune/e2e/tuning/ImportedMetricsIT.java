@@ -94,8 +94,9 @@ final class ImportedMetricsIT {
                 .untilAsserted(() -> assertThat(attune.ok("", "application", "rules", "prod/shop"))
                         .contains("Prometheus is unreachable"));
         assertThat(attune.ok("", "set", FILE, "banner", "again")).contains("no canary: shop", "is unreachable");
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(attune.ok("", "cluster", "doctor"))
-                .containsOnlyOnce("are not judged"));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(
+                        () -> assertThat(attune.ok("", "cluster", "doctor")).containsOnlyOnce("are not judged"));
     }
 
     /** Returns the port of its metrics. */

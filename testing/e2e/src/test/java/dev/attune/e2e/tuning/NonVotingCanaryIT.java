@@ -101,8 +101,9 @@ final class NonVotingCanaryIT {
         PollingClient canary = listWithBanner("leaving").get(0);
 
         canary.stop();
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(ok("rollout list prod -o json"))
-                .contains("the first test failed on the canary leaving/apollo:"));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(ok("rollout list prod -o json"))
+                        .contains("the first test failed on the canary leaving/apollo:"));
         canary.listen();
 
         assertThat(write.get().code()).as(write.get().text()).isZero();

@@ -173,10 +173,7 @@ final class PrometheusIT {
     private void checkUnresolvedAlert(ServerCluster cluster, Path directory) throws Exception {
         RestClient rest = cluster.leader().rest(cluster.token());
         String alerts = "/api/v1/envs/prod/apps/orders/alerts";
-        rest.call(
-                "POST",
-                alerts,
-                """
+        rest.call("POST", alerts, """
                 {"version": "4", "alerts": [{"status": "firing", "fingerprint": "1", "labels": {"alertname": "Silenced"}}]}""");
 
         assertThat(rest.call("GET", alerts, "")).contains("Silenced");
@@ -235,9 +232,7 @@ final class PrometheusIT {
 
     private void startMonitoring(ServerCluster cluster, Path directory, int port) throws Exception {
         int alertPort = Ports.free();
-        Files.writeString(
-                directory.resolve("alertmanager.yml"),
-                """
+        Files.writeString(directory.resolve("alertmanager.yml"), """
                 route: {receiver: attune, group_wait: 0s, group_interval: 1s, routes: [{receiver: nobody, matchers: [alertname=Unrouted]}, {receiver: nobody, matchers: [app=billing]}]}
                 receivers:
                   - name: nobody
@@ -245,20 +240,17 @@ final class PrometheusIT {
                     webhook_configs:
                       - url: http://%s/api/v1/envs/prod/apps/orders/alerts
                         http_config: {authorization: {credentials: %s}}
-                """
-                        .formatted(cluster.endpoints().get(0), cluster.token()));
+                """.formatted(
+                        cluster.endpoints().get(0), cluster.token()));
         Files.writeString(
                 directory.resolve("rules.yml"),
                 "groups: [{name: g, rules: [{alert: ReplicaLag, expr: 'replica_lag > 30'}, {alert: Unrouted, expr: 'vector(1)'}, {alert: Shared, expr: 'vector(1)', labels: {app: billing}}, {alert: Silenced, expr: 'vector(1) > 2'}]}]");
-        Files.writeString(
-                directory.resolve("prometheus.yml"),
-                """
+        Files.writeString(directory.resolve("prometheus.yml"), """
                 global: {scrape_interval: 1s, evaluation_interval: 1s}
                 rule_files: [rules.yml]
                 alerting: {alertmanagers: [{static_configs: [{targets: ['127.0.0.1:%s']}]}]}
                 scrape_configs: [{job_name: orders, static_configs: [{targets: ['127.0.0.1:%s']}]}]
-                """
-                        .formatted(alertPort, serveMetrics()));
+                """.formatted(alertPort, serveMetrics()));
         started.push(ProcessLauncher.of(
                         "prometheus-alertmanager",
                         "--config.file=alertmanager.yml",

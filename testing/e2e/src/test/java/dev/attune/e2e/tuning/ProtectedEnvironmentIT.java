@@ -211,8 +211,9 @@ final class ProtectedEnvironmentIT {
     /** Lets all instances of an application fail until the value of its write is withdrawn. */
     private void runOutage(String application) {
         failing.add(application);
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(ok("rollout list prod -o json"))
-                .contains("the first test failed on the canary " + application + "/"));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(ok("rollout list prod -o json"))
+                        .contains("the first test failed on the canary " + application + "/"));
         failing.remove(application);
     }
 
@@ -270,8 +271,7 @@ final class ProtectedEnvironmentIT {
     void rolloutPolicyOfANeighbor_leavesTheCanaryInPlace(@TempDir Path source) throws Exception {
         start("governed", 2);
         start("neighbor", 3);
-        String policy =
-                """
+        String policy = """
                 kind: RolloutPolicy
                 metadata: {name: own, app: governed}
                 spec: {match: {keys: [banner]}, stages: [100%], stage: {minTime: 1s}, bake: 0s}

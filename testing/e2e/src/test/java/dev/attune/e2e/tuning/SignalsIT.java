@@ -158,9 +158,10 @@ final class SignalsIT {
             });
             assertThat(ok("metrics", "query", APPLICATION, "avg(queue_size, 5s)"))
                     .contains("avg(queue_size, 5s)");
-            Awaitility.await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(
-                            ok("metrics", "show", APPLICATION, "queue_size"))
-                    .contains("7", "otel-1"));
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(ok("metrics", "show", APPLICATION, "queue_size"))
+                            .contains("7", "otel-1"));
         } finally {
             load.interrupt();
             load.join();

@@ -30,8 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class TuningIT {
     private static final long TICK_MILLIS = 1_000;
     private static final Duration MISSING_FOR = Duration.ofSeconds(15);
-    private static final String POLICY =
-            """
+    private static final String POLICY = """
             kind: TuningPolicy
             metadata: {name: queue, app: orders}
             spec:

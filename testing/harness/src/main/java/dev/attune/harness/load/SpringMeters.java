@@ -123,8 +123,7 @@ public final class SpringMeters {
             for (String id : List.of("direct", "mapped")) all.add(new Gauge("jvm_buffer_" + what, labels("id", id)));
         for (String what : List.of("", "_idle", "_pending", "_max", "_min"))
             all.add(new Gauge("hikaricp_connections" + what, POOL));
-        String plain =
-                """
+        String plain = """
                 process_cpu_usage process_uptime_seconds process_start_time_seconds process_files_open_files process_files_max_files
                 system_cpu_usage system_cpu_count system_load_average_1m disk_free_bytes disk_total_bytes
                 jvm_threads_live_threads jvm_threads_daemon_threads jvm_threads_peak_threads jvm_classes_loaded_classes

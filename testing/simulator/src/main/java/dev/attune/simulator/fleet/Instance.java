@@ -433,12 +433,11 @@ final class Instance implements Participant.Program {
     private Answer contrary(Answer answer) {
         boolean yes = answer.kind() != Answer.Kind.REJECTED && answer.kind() != Answer.Kind.FAILED;
         if (yes) fleet.reach().mark(RolloutMarker.VOTE_TAKEN_BACK);
-        Answer.Kind other =
-                switch (answer.kind()) {
-                    case ACCEPTED -> Answer.Kind.REJECTED;
-                    case REJECTED -> Answer.Kind.ACCEPTED;
-                    default -> Answer.Kind.FAILED;
-                };
+        Answer.Kind other = switch (answer.kind()) {
+            case ACCEPTED -> Answer.Kind.REJECTED;
+            case REJECTED -> Answer.Kind.ACCEPTED;
+            default -> Answer.Kind.FAILED;
+        };
         return new Answer(other, answer.rollout(), answer.step(), yes ? "no after yes" : "");
     }
 

@@ -93,9 +93,11 @@ final class Leading {
             poll(each, known);
             if (record.phase() == Phase.PENDING && known.targets.isEmpty()) continue;
             if (awaits.getOrDefault(record.number(), 0L) > node.revision()) continue;
-            Optional<Transition> due =
-                    known.rollCall.step(each, around(each, known), readClock(), input -> fleet.parts()
-                            .step(each, input));
+            Optional<Transition> due = known.rollCall.step(
+                    each,
+                    around(each, known),
+                    readClock(),
+                    input -> fleet.parts().step(each, input));
             if (due.isEmpty()) {
                 if (!known.callingRoll)
                     known.rollCall.findDuePoll(each, readClock()).ifPresent(call -> callRoll(known, call));

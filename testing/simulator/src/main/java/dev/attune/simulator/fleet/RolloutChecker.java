@@ -224,18 +224,17 @@ final class RolloutChecker {
         if (former != null
                 && target.progress()
                         .equals(former.progress().withStarts(target.progress().starts(), record.step()))) return;
-        Answer.Kind claimed =
-                switch (target.progress().state()) {
-                    case OFFERED, RESTARTING -> null;
-                    case RESTART_PENDING -> Answer.Kind.RESTART_NEEDED;
-                    case LOST -> null;
-                    case ACCEPTED -> Answer.Kind.ACCEPTED;
-                    case PREPARED -> Answer.Kind.PREPARED;
-                    case APPLIED -> Answer.Kind.APPLIED;
-                    case REJECTED -> Answer.Kind.REJECTED;
-                    case FAILED -> Answer.Kind.FAILED;
-                    case REVERTED -> Answer.Kind.REVERTED;
-                };
+        Answer.Kind claimed = switch (target.progress().state()) {
+            case OFFERED, RESTARTING -> null;
+            case RESTART_PENDING -> Answer.Kind.RESTART_NEEDED;
+            case LOST -> null;
+            case ACCEPTED -> Answer.Kind.ACCEPTED;
+            case PREPARED -> Answer.Kind.PREPARED;
+            case APPLIED -> Answer.Kind.APPLIED;
+            case REJECTED -> Answer.Kind.REJECTED;
+            case FAILED -> Answer.Kind.FAILED;
+            case REVERTED -> Answer.Kind.REVERTED;
+        };
         restarts.checkTarget(record, instance, former, target);
         if (target.progress().state() == InstanceState.RESTARTING
                 && target.progress().starts() == 0) turns.accept(instance);

@@ -161,13 +161,12 @@ final class RolloutInvariants {
 
     private void requireQuorum(
             RolloutRecord former, RolloutRecord next, Quorum quorum, Map<InstanceState, Integer> counts) {
-        InstanceState wanted =
-                switch (next.phase()) {
-                    case PRE_COMMIT -> InstanceState.ACCEPTED;
-                    case DO_COMMIT -> InstanceState.PREPARED;
-                    case COMMITTED -> InstanceState.APPLIED;
-                    default -> null;
-                };
+        InstanceState wanted = switch (next.phase()) {
+            case PRE_COMMIT -> InstanceState.ACCEPTED;
+            case DO_COMMIT -> InstanceState.PREPARED;
+            case COMMITTED -> InstanceState.APPLIED;
+            default -> null;
+        };
         if (wanted == null || former.phase() == next.phase()) return;
         int targets = sum(counts);
         int yes = counts.getOrDefault(wanted, 0);

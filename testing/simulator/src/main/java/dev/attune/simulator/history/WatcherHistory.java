@@ -42,7 +42,11 @@ public record WatcherHistory(int id, String prefix, long from, List<Delivery> de
      * @param previous the value before; null when the key was absent
      */
     public record Seen(
-            String key, @Nullable String value, long revision, boolean previousAsked, @Nullable String previous) {
+            String key,
+            @Nullable String value,
+            long revision,
+            boolean previousAsked,
+            @Nullable String previous) {
         public static Seen of(String key, @Nullable String value, long revision) {
             return new Seen(key, value, revision, false, null);
         }

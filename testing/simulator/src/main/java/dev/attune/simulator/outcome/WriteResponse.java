@@ -62,8 +62,10 @@ public record WriteResponse(
         int missed = counts ? Integer.parseInt(count.group(2)) - applied : countNamed(text);
         Set<String> unchecked = readers.stream()
                 .filter(each -> ALL_UNCHECKED.matcher(text).find()
-                        || UNCHECKED.matcher(text).results().anyMatch(found -> found.group()
-                                .contains(each)))
+                        || UNCHECKED
+                                .matcher(text)
+                                .results()
+                                .anyMatch(found -> found.group().contains(each)))
                 .collect(Collectors.toSet());
         return new WriteResponse(Outcome.RELEASED, release, applied, missed, unchecked, "", text);
     }

@@ -111,8 +111,10 @@ final class Rivals {
     private void fill(Server leader) {
         byte[] nothing = CommandCodec.encode(new Command.Compact(1));
         for (int i = 2 + chance.below(FILLERS_MAX); i > 0; i--)
-            shared.time().after(chance.between(0, electionMicros() / 2), () -> leader.requests()
-                    .propose(nothing.clone(), reply -> {}));
+            shared.time()
+                    .after(
+                            chance.between(0, electionMicros() / 2),
+                            () -> leader.requests().propose(nothing.clone(), reply -> {}));
     }
 
     private interface Then {

@@ -27,9 +27,10 @@ final class ServerLeases {
     }
 
     private LeaseClock newClock() {
-        return shared.parts().leaseClock(() -> server.clock().nanos(), () -> server.machine()
-                .state()
-                .leases());
+        return shared.parts()
+                .leaseClock(
+                        () -> server.clock().nanos(),
+                        () -> server.machine().state().leases());
     }
 
     /** The server has started. */

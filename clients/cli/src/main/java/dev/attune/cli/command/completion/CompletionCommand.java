@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class CompletionCommand extends BaseCommand {
     // Bash splits words at colons, so the part of the word before its last colon is removed from each name.
-    private static final String BASH =
-            """
+    private static final String BASH = """
 
             _complete_attune_names() {
               local line="${COMP_LINE:0:$COMP_POINT}" name
@@ -39,8 +38,7 @@ public final class CompletionCommand extends BaseCommand {
             complete -F _complete_attune_names -o default ${ZSH_VERSION:+-o} ${ZSH_VERSION:+nospace} attune
             """;
 
-    private static final String FISH =
-            """
+    private static final String FISH = """
             function __attune_complete
               set -l line (commandline -cp)
               set -g __attune_names (attune completion --line="$line" 2>/dev/null)

@@ -29,9 +29,10 @@ final class DottedNameNote {
             Document document = Document.stored(
                     file.file(), Bytes.wrap(api.content(file, null).bytes()));
             if (document.keys() == null) return;
-            suggestKey(document.tree(), key).ifPresent(better -> context.terminal()
-                    .say("note: each dot in " + key + " starts a nested map. For one name with dots, like"
-                            + " its siblings, unset this key and set '" + better + "'"));
+            suggestKey(document.tree(), key)
+                    .ifPresent(better -> context.terminal()
+                            .say("note: each dot in " + key + " starts a nested map. For one name with dots, like"
+                                    + " its siblings, unset this key and set '" + better + "'"));
         } catch (AttuneException e) {
             // The release has succeeded, and the token may be unable to read.
         }

@@ -105,8 +105,9 @@ public final class ImportCommand extends BaseCommand implements CreatesNames {
         try {
             files.forEach((file, text) -> warnOfRemovedKeys(api, file, Bytes.wrap(text)));
             if (files.size() > 1)
-                FolderImportValidator.validate(context.client(), files).ifPresent(reason -> context.terminal()
-                        .say("warning: the files are not validated in advance: " + reason));
+                FolderImportValidator.validate(context.client(), files)
+                        .ifPresent(reason ->
+                                context.terminal().say("warning: the files are not validated in advance: " + reason));
         } catch (AttuneException e) {
             if (files.size() == 1) throw e;
             throw new AttuneException(e.code(), e.getMessage() + "\nNothing was released.", e);
@@ -149,20 +150,20 @@ public final class ImportCommand extends BaseCommand implements CreatesNames {
                 : null;
         Format type = declared == null ? Format.of(file.file()) : Format.parse(declared);
 
-        Documents.findKeys(file.file(), type, imported, ParseLimits.DEFAULT)
-                .ifPresent(keys -> {
-                    List<String> removed = Documents.findKeys(file.file(), type, current, ParseLimits.DEFAULT)
+        Documents.findKeys(file.file(), type, imported, ParseLimits.DEFAULT).ifPresent(keys -> {
+            List<String> removed =
+                    Documents.findKeys(file.file(), type, current, ParseLimits.DEFAULT)
                             .orElse(Map.of())
                             .keySet()
                             .stream()
                             .filter(key -> !keys.containsKey(key))
                             .toList();
-                    if (!removed.isEmpty())
-                        context.terminal()
-                                .say("warning: the import replaces " + FileAddress.show(file)
-                                        + " and removes the keys that the source lacks: " + removed.get(0)
-                                        + (removed.size() > 1 ? " and " + (removed.size() - 1) + " more" : ""));
-                });
+            if (!removed.isEmpty())
+                context.terminal()
+                        .say("warning: the import replaces " + FileAddress.show(file)
+                                + " and removes the keys that the source lacks: " + removed.get(0)
+                                + (removed.size() > 1 ? " and " + (removed.size() - 1) + " more" : ""));
+        });
     }
 
     private byte[] single() throws IOException {

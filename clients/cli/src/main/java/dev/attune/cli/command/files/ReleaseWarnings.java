@@ -55,8 +55,9 @@ final class ReleaseWarnings {
         List<String> effects = describeKeys(outcome, client.delivery());
         // The lines for the keys count the instances of this file, but the write may also reach overlays and importers.
         if (!effects.isEmpty() && client.countVotes() > all)
-            client.delivery().filter(total -> !effects.contains(total)).ifPresent(total -> context.terminal()
-                    .say("with overlays and importers, " + total));
+            client.delivery()
+                    .filter(total -> !effects.contains(total))
+                    .ifPresent(total -> context.terminal().say("with overlays and importers, " + total));
         effects.forEach(context.terminal()::say);
         // For example, only importers read the file. No instance reads a policy.
         if (effects.isEmpty() && !file.file().endsWith(".policy"))

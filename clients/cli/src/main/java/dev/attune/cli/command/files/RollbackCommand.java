@@ -143,8 +143,11 @@ public final class RollbackCommand extends BaseCommand {
         if (options.request.isGiven()) {
             byte[] content = new FileApi(client).content(file, target).bytes();
             return options.request.submit(
-                    context, file, options.message, options.strategy, edits -> edits.put(file, content)
-                            .asRollback(target));
+                    context,
+                    file,
+                    options.message,
+                    options.strategy,
+                    edits -> edits.put(file, content).asRollback(target));
         }
         ApiResponse<PublishResponse> release = new FileApi(client, options.strategy, options.emergency::addTo)
                 .rollback(file, target, options.message.text(), force);

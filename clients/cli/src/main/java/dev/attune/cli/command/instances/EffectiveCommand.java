@@ -122,8 +122,9 @@ public final class EffectiveCommand extends BaseCommand {
     private void describeProfiles(EffectiveResponse response) {
         context.terminal().say("Spring profiles: " + SafeText.line(labels.getOrDefault(ProfileFiles.LABEL, "")));
         // The starter reports its profiles when it connects, before it has read these files.
-        if (response.files().stream().flatMap(file -> file.keys().stream()).anyMatch(each -> each.key()
-                .startsWith("spring.profiles.")))
+        if (response.files().stream()
+                .flatMap(file -> file.keys().stream())
+                .anyMatch(each -> each.key().startsWith("spring.profiles.")))
             context.terminal()
                     .say("warning: these files may activate other profiles. Name all active ones with --profile.");
     }

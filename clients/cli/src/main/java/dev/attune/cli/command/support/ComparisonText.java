@@ -20,16 +20,13 @@ public final class ComparisonText {
         List<String> lines = new ArrayList<>();
         if (!comparison.files().isEmpty()) lines.add("Values: " + comparison.to() + " -> " + comparison.from());
         for (CompareResponse.File file : comparison.files()) {
-            String note =
-                    switch (file.status()) {
-                        case "source-only" -> " (only in " + comparison.from() + ")";
-                        case "target-only" -> " (only in " + comparison.to() + ")";
-                        case "not-compared" -> " (secrets not compared)";
-                        default ->
-                            file.keys().isEmpty() && file.lines().isEmpty()
-                                    ? " (differs in its bytes, secrets or format)"
-                                    : "";
-                    };
+            String note = switch (file.status()) {
+                case "source-only" -> " (only in " + comparison.from() + ")";
+                case "target-only" -> " (only in " + comparison.to() + ")";
+                case "not-compared" -> " (secrets not compared)";
+                default ->
+                    file.keys().isEmpty() && file.lines().isEmpty() ? " (differs in its bytes, secrets or format)" : "";
+            };
             lines.add(FileAddress.show(new Coordinate(comparison.to(), file.application(), file.cluster(), file.file()))
                     + formatSource(file.sourceFile())
                     + note
@@ -78,7 +75,8 @@ public final class ComparisonText {
                         case "names-source" -> "names its own environment";
                         case "own-profile" -> target + " has no file for its own profile";
                         default -> "has always differed";
-                    } + "; to copy it, name the file and --key" + (key.key().equals("*") ? " '*'" : "");
+                    }
+                    + "; to copy it, name the file and --key" + (key.key().equals("*") ? " '*'" : "");
         if (key.status().equals("not-compared")) return "a secret that you may not read";
         return key.key().equals("*")
                 ? "it has secrets; to copy it, name the file, and add --copy-secrets for their values"

@@ -6,7 +6,8 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /** A content in a JSON request, byte for byte: as text if it is UTF-8, and otherwise in Base64. */
-public record EncodedContent(@Nullable String text, @Nullable String base64) {
+public record EncodedContent(
+        @Nullable String text, @Nullable String base64) {
     /** Encodes a content. For null, both components are null. */
     public static EncodedContent of(byte @Nullable [] content) {
         if (content == null) return new EncodedContent(null, null);

@@ -7,7 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The source and the target of a comparison or promotion. A null application, overlay or file selects all. */
 public record EnvironmentPair(
-        String from, String to, @Nullable String application, @Nullable String cluster, @Nullable String file) {
+        String from,
+        String to,
+        @Nullable String application,
+        @Nullable String cluster,
+        @Nullable String file) {
     /** Parses {@code ENV[/APP[/[CLUSTER/]FILE]]} and a target, which may repeat what follows the environment. */
     public static EnvironmentPair parse(String source, String target, @Nullable String cluster) {
         String[] parts = source.split("/", 3);

@@ -125,8 +125,10 @@ public final class NameAdvisor implements IExecutionStrategy {
                                             .map(other -> " (did you mean " + other + "?)")
                                             .orElse(""));
                 else
-                    suggester.findSimilar(name).ifPresent(other -> context.terminal()
-                            .say(String.join("/", name) + " does not exist yet (did you mean " + other + "?)"));
+                    suggester
+                            .findSimilar(name)
+                            .ifPresent(other -> context.terminal()
+                                    .say(String.join("/", name) + " does not exist yet (did you mean " + other + "?)"));
         } catch (AttuneException e) {
             // The write has succeeded, and must not fail because of a note.
         }

@@ -81,12 +81,11 @@ public final class UnifiedDiff {
                 .append(newCount)
                 .append(" @@\n");
         for (LineDiff.Line line : hunk) {
-            char mark =
-                    switch (line.kind()) {
-                        case SAME -> ' ';
-                        case REMOVED -> '-';
-                        case ADDED -> '+';
-                    };
+            char mark = switch (line.kind()) {
+                case SAME -> ' ';
+                case REMOVED -> '-';
+                case ADDED -> '+';
+            };
             text.append(mark).append(line.text()).append('\n');
             count(line);
         }

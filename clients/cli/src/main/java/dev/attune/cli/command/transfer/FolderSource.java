@@ -23,8 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param application the application whose files the folder holds; null if it holds a whole environment
  */
 record FolderSource(
-        CommandContext context, Path path, String environment, @Nullable String application, SourceOptions options)
-        implements ApplySource {
+        CommandContext context,
+        Path path,
+        String environment,
+        @Nullable String application,
+        SourceOptions options) implements ApplySource {
     @Override
     public String locate() throws IOException {
         return ImportSource.locate(path) + (application == null ? "" : " " + application);

@@ -41,13 +41,15 @@ final class PlanText {
                         .forEach(line -> text.append("  ").append(line).append('\n'));
         }
         text.append(listSkipped("Left out:", plan.imported().skipped()));
-        plan.notes().forEach(note -> text.append(TimeFormatter.localizeMessage(note))
-                .append('\n'));
+        plan.notes()
+                .forEach(
+                        note -> text.append(TimeFormatter.localizeMessage(note)).append('\n'));
         if (plan.changes().size() > 1)
             text.append("The files need " + plan.changes().size()
                     + " changes. Each change is atomic, but the series is not.\n");
-        listConditions(plan).forEach(each -> text.append(TimeFormatter.localizeMessage(each))
-                .append('\n'));
+        listConditions(plan)
+                .forEach(
+                        each -> text.append(TimeFormatter.localizeMessage(each)).append('\n'));
         return text + summarize(plan);
     }
 

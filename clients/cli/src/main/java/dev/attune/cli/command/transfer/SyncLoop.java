@@ -150,8 +150,10 @@ final class SyncLoop implements AutoCloseable {
         if (!context.json()) {
             for (int i = 0; i < plan.changes().size(); i++)
                 if (PlanResult.isReleased(result.changes().get(i)))
-                    plan.changes().get(i).files().forEach(each -> context.terminal()
-                            .print(PlanText.describe(each)));
+                    plan.changes()
+                            .get(i)
+                            .files()
+                            .forEach(each -> context.terminal().print(PlanText.describe(each)));
         } else if (first || !previous.containsAll(lines)) {
             context.terminal().print(CliJson.pretty(CliJson.tree(SyncReport.of(source, plan, result))));
         }

@@ -290,10 +290,12 @@ public final class SignalCommands {
                         "INSTANCE", "VIA", "KNOWN", "LAST", "METRICS", "LINES", "DROPPED", "RELEASES", "REASON");
                 for (var each : answer.sources()) {
                     StringBuilder releases = new StringBuilder();
-                    each.releases().entrySet().forEach(file -> releases.append(releases.isEmpty() ? "" : " ")
-                            .append(file.getKey())
-                            .append('@')
-                            .append(file.getValue()));
+                    each.releases()
+                            .entrySet()
+                            .forEach(file -> releases.append(releases.isEmpty() ? "" : " ")
+                                    .append(file.getKey())
+                                    .append('@')
+                                    .append(file.getValue()));
                     table.row(
                             each.instance(),
                             each.door(),

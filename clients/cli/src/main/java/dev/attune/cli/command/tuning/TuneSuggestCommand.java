@@ -104,7 +104,11 @@ final class TuneSuggestCommand extends BaseCommand {
 
     /** A suggested policy. It has a key and the value in use if the file lacks that key. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    private record Proposal(String name, String yaml, @Nullable String missingKey, @Nullable Integer current) {}
+    private record Proposal(
+            String name,
+            String yaml,
+            @Nullable String missingKey,
+            @Nullable Integer current) {}
 
     private Coordinate findTarget(FileApi files, String environment, String application) {
         String name = file;

@@ -29,8 +29,9 @@ final class ExecCommandTest {
         var missing = new SupervisedProcess(List.of("no-such-program"), false, Duration.ofSeconds(1));
 
         assertThatThrownBy(() -> missing.start(Map.of()))
-                .isInstanceOfSatisfying(SupervisedProcess.NotStarted.class, e -> assertThat(e.exit())
-                        .isEqualTo(127))
+                .isInstanceOfSatisfying(
+                        SupervisedProcess.NotStarted.class,
+                        e -> assertThat(e.exit()).isEqualTo(127))
                 .hasMessageContaining("no-such-program: no such program");
     }
 }

@@ -59,8 +59,7 @@ final class RolloutViewTest {
 
     @Test
     void checks_nameEachVerdictOnce() {
-        String rollout =
-                """
+        String rollout = """
                 {"number": 7, "phase": "STAGE", "judged": [
                   {"stage": 1, "judgement": "PASSED", "reason": "no guard found a problem", "applications": [
                     {"guards": [{"guard": "errors", "verdict": "OK", "margin": 0.5, "reason": "within the margin"}]}]},

@@ -35,8 +35,7 @@ import reactor.core.publisher.Mono;
 @EnableScheduling
 @EnableFeignClients(clients = AdapterApplication.Stock.class)
 public class AdapterApplication {
-    static final String PROPERTIES =
-            """
+    static final String PROPERTIES = """
             spring.datasource.url=jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1
             spring.datasource.username=shop
             spring.datasource.password=first

@@ -57,9 +57,11 @@ class AdapterLatencyBenchmark {
                     "resilience4j",
                     "resilience4j.ratelimiter.instances.payGate.limit-for-period=%d",
                     value -> limiter.getRateLimiterConfig().getLimitForPeriod() == value);
-            run(app, "feign", "spring.cloud.openfeign.client.config.stock.read-timeout=%d", value -> stock.query()
-                    .reason()
-                    .endsWith("/" + value));
+            run(
+                    app,
+                    "feign",
+                    "spring.cloud.openfeign.client.config.stock.read-timeout=%d",
+                    value -> stock.query().reason().endsWith("/" + value));
         }
     }
 

@@ -44,8 +44,7 @@ class DruidAdapterTest {
 
     @Test
     void releases_resizeThePool_rotateItsPassword_andAreChecked() throws Exception {
-        String base =
-                """
+        String base = """
                 db.maxActive=1
                 db.main.min-idle=1
                 db.main.max-wait=10000
@@ -82,13 +81,11 @@ class DruidAdapterTest {
     static class BootApplication {}
 
     private static RunningApplication startWithType(Class<?> type) throws Exception {
-        String base =
-                """
+        String base = """
                 spring.datasource.type=%s
                 spring.datasource.url=jdbc:h2:mem:%s
                 spring.datasource.username=shop
-                spring.datasource.password=first"""
-                        .formatted(type.getName(), type.getSimpleName());
+                spring.datasource.password=first""".formatted(type.getName(), type.getSimpleName());
         return new RunningApplication(BootApplication.class, RunningApplication.Web.NONE, base);
     }
 

@@ -46,10 +46,7 @@ class JettyAdapterTest {
 
     @BeforeAll
     static void start() throws Exception {
-        app = new RunningApplication(
-                Application.class,
-                RunningApplication.Web.JETTY,
-                """
+        app = new RunningApplication(Application.class, RunningApplication.Web.JETTY, """
                 server.jetty.threads.max=8
                 server.jetty.threads.acceptors=1
                 server.jetty.threads.selectors=1

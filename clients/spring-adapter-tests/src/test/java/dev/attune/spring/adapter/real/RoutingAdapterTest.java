@@ -60,8 +60,7 @@ final class RoutingAdapterTest {
 
     @Test
     void poolsOfARoutingDataSource_areResized_andTheirLoginsAreTested() throws Exception {
-        String base =
-                """
+        String base = """
                 db.main.jdbc-url=jdbc:h2:mem:routed
                 db.main.username=shop
                 db.main.password=first
@@ -111,8 +110,7 @@ final class RoutingAdapterTest {
 
     @Test
     void poolsOfDynamicDatasource_followTheirOwnKeys_andElseTheSharedOnes() throws Exception {
-        String base =
-                """
+        String base = """
                 spring.datasource.dynamic.hikari.maxPoolSize=4
                 spring.datasource.dynamic.datasource.master.type=com.zaxxer.hikari.HikariDataSource
                 spring.datasource.dynamic.datasource.master.url=jdbc:h2:mem:master

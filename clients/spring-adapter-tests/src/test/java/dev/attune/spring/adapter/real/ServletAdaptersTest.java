@@ -110,11 +110,12 @@ class ServletAdaptersTest {
                 .containsEntry("adapter_hikari_waiting", "0")
                 .containsEntry("adapter_caffeine_max", "100")
                 .containsEntry("adapter_caffeine_misses_total", "1");
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(app.listReceivedMetrics())
-                .contains("adapter_hikari_active", "adapter_hikari_waiting", "adapter_hikari_max")
-                .contains("adapter_tomcat_active", "adapter_tomcat_max", "adapter_tomcat_request_seconds_total")
-                .contains("adapter_executor_waiting", "adapter_executor_max")
-                .contains("adapter_caffeine_hits_total", "adapter_caffeine_evictions_total"));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(app.listReceivedMetrics())
+                        .contains("adapter_hikari_active", "adapter_hikari_waiting", "adapter_hikari_max")
+                        .contains("adapter_tomcat_active", "adapter_tomcat_max", "adapter_tomcat_request_seconds_total")
+                        .contains("adapter_executor_waiting", "adapter_executor_max")
+                        .contains("adapter_caffeine_hits_total", "adapter_caffeine_evictions_total"));
     }
 
     @Test
@@ -236,14 +237,13 @@ class ServletAdaptersTest {
             })
     void busyPool_followsALowerSize_andGrowsAgain(String key) {
         RestClient client = app.rest();
-        Consumer<Runnable> pool =
-                switch (key) {
-                    case EXECUTOR + "core-size" -> executor()::execute;
-                    case "spring.task.scheduling.pool.size" -> app.bean(ThreadPoolTaskScheduler.class)::execute;
-                    case "server.tomcat.threads.max" ->
-                        task -> app.bean(BlockingServlet.class).execute(client, task);
-                    default -> Backlog.borrowFrom(pool());
-                };
+        Consumer<Runnable> pool = switch (key) {
+            case EXECUTOR + "core-size" -> executor()::execute;
+            case "spring.task.scheduling.pool.size" -> app.bean(ThreadPoolTaskScheduler.class)::execute;
+            case "server.tomcat.threads.max" ->
+                task -> app.bean(BlockingServlet.class).execute(client, task);
+            default -> Backlog.borrowFrom(pool());
+        };
         for (int size : List.of(12, 16)) {
             app.releaseLive(key + "=" + size);
             Backlog.assertShrinks(pool, size, 3, () -> app.releaseLive(key + "=3"));

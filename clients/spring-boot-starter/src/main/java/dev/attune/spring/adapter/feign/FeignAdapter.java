@@ -62,8 +62,9 @@ public final class FeignAdapter implements ComponentAdapter {
     }
 
     private Stream<String> keys(Predicate<String> ofEntries) {
-        return entries.stream().filter(ofEntries).flatMap(entry -> PROPERTIES.stream()
-                .map(property -> keyOf(entry, property)));
+        return entries.stream()
+                .filter(ofEntries)
+                .flatMap(entry -> PROPERTIES.stream().map(property -> keyOf(entry, property)));
     }
 
     @Override

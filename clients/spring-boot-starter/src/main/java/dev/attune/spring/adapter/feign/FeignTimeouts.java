@@ -32,7 +32,8 @@ public final class FeignTimeouts implements Capability {
     private volatile Function<String, Overrides> overrides = client -> Overrides.NONE;
 
     /** The timeouts that replace those from startup. Null keeps a timeout. */
-    record Overrides(@Nullable Integer connectMillis, @Nullable Integer readMillis) {
+    record Overrides(
+            @Nullable Integer connectMillis, @Nullable Integer readMillis) {
         static final Overrides NONE = new Overrides(null, null);
         static final Overrides FEIGN_DEFAULTS =
                 new Overrides(DEFAULTS.connectTimeoutMillis(), DEFAULTS.readTimeoutMillis());

@@ -119,8 +119,9 @@ final class ManagedRegistry<E, C> {
         int size = key.getNumberOfElements();
         return (size == 5 || (size == 6 && key.isNumericIndex(5)))
                 && entryProperties.contains(propertyOf(key))
-                && sections.stream().anyMatch(section -> ConfigurationPropertyName.of(prefix + "." + section)
-                        .isAncestorOf(key));
+                && sections.stream()
+                        .anyMatch(section -> ConfigurationPropertyName.of(prefix + "." + section)
+                                .isAncestorOf(key));
     }
 
     private static String propertyOf(ConfigurationPropertyName key) {
@@ -291,9 +292,10 @@ final class ManagedRegistry<E, C> {
     }
 
     void addCurrentValues(Map<String, String> values) {
-        module.listInstances(registry()).forEach((name, instance) -> module.describe(instance)
-                .forEach((property, value) ->
-                        values.put(String.join(".", prefix, INSTANCES, name, property), value.toString())));
+        module.listInstances(registry())
+                .forEach((name, instance) -> module.describe(instance)
+                        .forEach((property, value) ->
+                                values.put(String.join(".", prefix, INSTANCES, name, property), value.toString())));
     }
 
     void collectMetrics(Consumer<Measurement> sink) {

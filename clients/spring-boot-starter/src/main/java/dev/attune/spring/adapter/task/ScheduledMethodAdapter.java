@@ -104,8 +104,9 @@ public final class ScheduledMethodAdapter implements ComponentAdapter, Applicati
 
     private boolean isUnsafe(PropertyChange change, ScheduledMethod method) {
         return change.isDryRun()
-                && method.listTexts().stream().anyMatch(text -> String.valueOf(factory.resolveEmbeddedValue(text))
-                        .contains("#{"));
+                && method.listTexts().stream()
+                        .anyMatch(text -> String.valueOf(factory.resolveEmbeddedValue(text))
+                                .contains("#{"));
     }
 
     private ScheduledAnnotationBeanPostProcessor createParser() {

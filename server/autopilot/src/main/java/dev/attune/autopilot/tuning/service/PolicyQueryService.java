@@ -112,11 +112,14 @@ public final class PolicyQueryService {
         List<Coordinate> sources = snapshot.sources().get(id.environment() + "/" + id.application());
         if (sources == null) throw absent(id);
         AppPolicies app = AppPolicies.read(reads, instances, cachedPolicies, snapshot, sources);
-        LoadedPolicy policy = app.find(id.name()).orElseThrow(() -> sources.stream()
-                .filter(file -> snapshot.isSkipped(file) && caller.rights().allows(Verb.READ, file))
-                .findFirst()
-                .map(file -> new AttuneException(ErrorCode.FAILED_PRECONDITION, PolicySizeLimit.describeSkipped(file)))
-                .orElseGet(() -> absent(id)));
+        LoadedPolicy policy = app.find(id.name())
+                .orElseThrow(() -> sources.stream()
+                        .filter(file ->
+                                snapshot.isSkipped(file) && caller.rights().allows(Verb.READ, file))
+                        .findFirst()
+                        .map(file -> new AttuneException(
+                                ErrorCode.FAILED_PRECONDITION, PolicySizeLimit.describeSkipped(file)))
+                        .orElseGet(() -> absent(id)));
         caller.require(policy.file(), Verb.READ);
         caller.require(policy.target(), verb);
         int perHour = policy.spec().rhythm().changesPerHour();

@@ -35,7 +35,11 @@ public record DecisionEntry(
      * @param release the release of that file
      * @param model null, except in stored decisions that used a gain from {@code tune profile}, and cannot be replayed
      */
-    public record Source(String cluster, String file, long release, @Nullable Map<String, Number> model) {
+    public record Source(
+            String cluster,
+            String file,
+            long release,
+            @Nullable Map<String, Number> model) {
         public Coordinate coordinate(PolicyId policy) {
             return new Coordinate(policy.environment(), policy.application(), cluster, file);
         }

@@ -67,7 +67,12 @@ public record PolicyState(
      *
      * @param trial null, except in the stored state of a hill climbing trial
      */
-    public record Moving(long rollout, long decision, String from, String to, @Nullable String trial) {}
+    public record Moving(
+            long rollout,
+            long decision,
+            String from,
+            String to,
+            @Nullable String trial) {}
 
     /**
      * A change that awaits approval.

@@ -35,8 +35,7 @@ class PolicyCostTest {
     void backtest_seesItsChangesWithoutEditingTheFile() {
         // An edit of this key would fail, because it also changes the alias.
         fixture.put(TuningFixture.FILE, "k: &k 8\nother: *k\n");
-        String policy =
-                """
+        String policy = """
                 kind: TuningPolicy
                 metadata: {name: queue, app: orders}
                 spec:

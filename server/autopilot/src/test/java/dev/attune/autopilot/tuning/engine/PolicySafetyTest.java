@@ -98,8 +98,9 @@ class PolicySafetyTest {
         bed.steps(host, 30);
 
         var state = bed.state(TuningFixture.QUEUE);
-        assertThat(state.health().goalTime()).isNotNull().satisfies(time -> assertThat(time.share())
-                .isBetween(0.4, 0.6));
+        assertThat(state.health().goalTime())
+                .isNotNull()
+                .satisfies(time -> assertThat(time.share()).isBetween(0.4, 0.6));
         assertThat(metrics())
                 .contains("attune_tuning_policy_value" + LABELS + " " + Double.parseDouble(state.expected()));
     }

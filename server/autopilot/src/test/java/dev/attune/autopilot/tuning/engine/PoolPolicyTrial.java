@@ -17,8 +17,7 @@ import java.util.Optional;
 
 /** A new {@code connection-pool} policy of a simulated application whose pool has become too small. Not thread-safe. */
 public final class PoolPolicyTrial implements AutoCloseable {
-    private static final String POLICY =
-            """
+    private static final String POLICY = """
             kind: TuningPolicy
             metadata: {name: pool, app: orders}
             spec: {preset: connection-pool, mode: auto, envelope: [4, 16]}

@@ -32,8 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A threshold policy whose window is a third of its tick, and the people who work on its file. */
 class ThresholdIncidentTest {
-    private static final String POLICY =
-            """
+    private static final String POLICY = """
             kind: TuningPolicy
             metadata: {name: queue, app: orders}
             spec:

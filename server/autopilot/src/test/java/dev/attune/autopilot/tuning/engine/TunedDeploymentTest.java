@@ -42,8 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class TunedDeploymentTest {
     private static final String REPOSITORY = "# sizes\nqueue:\n  size: 256\ncolor: red\n";
-    private static final String POLICY =
-            """
+    private static final String POLICY = """
     kind: TuningPolicy
     metadata: {name: queue, app: orders}
     spec:

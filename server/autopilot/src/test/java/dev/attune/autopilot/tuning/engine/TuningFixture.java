@@ -70,8 +70,7 @@ final class TuningFixture implements AutoCloseable {
     static final Coordinate FILE = new Coordinate("prod", "orders", "default", "application.yaml");
     static final Coordinate POLICIES = new Coordinate("prod", "orders", "default", "queue.policy");
     static final PolicyId QUEUE = new PolicyId("prod", "orders", "queue");
-    static final String POLICY =
-            """
+    static final String POLICY = """
             kind: TuningPolicy
             metadata: {name: queue, app: orders}
             spec:

@@ -56,8 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 @Tag("full")
 class TuningHostTest {
-    private static final String FLAG_POLICY =
-            """
+    private static final String FLAG_POLICY = """
             kind: TuningPolicy
             metadata: {name: queue, app: orders}
             spec: {preset: flag-off, mode: auto, key: queue.size, steps: {when: 'avg(heap, 30s) > 0.8'}}
@@ -82,9 +81,7 @@ class TuningHostTest {
 
     private void releaseSwitchPolicy(String more) {
         bed.put(TuningFixture.FILE, "queue:\n  size: large\n");
-        bed.put(
-                TuningFixture.POLICIES,
-                """
+        bed.put(TuningFixture.POLICIES, """
                 kind: TuningPolicy
                 metadata: {name: queue, app: orders}
                 spec:
@@ -92,8 +89,7 @@ class TuningHostTest {
                   key: queue.size
                   steps: {when: 'avg(heap, 30s) > 0.8', for: 0s, set: small}
                   limits: {tick: 10s}
-                """
-                        + more);
+                """ + more);
         bed.signals.level("heap", 0.9);
         bed.steps(host, 8);
     }
@@ -129,8 +125,7 @@ class TuningHostTest {
 
     @Test
     void aSwitch_followsTheRolloutPolicyOfItsKey() {
-        releaseSwitchPolicy(
-                """
+        releaseSwitchPolicy("""
                 ---
                 kind: RolloutPolicy
                 metadata: {name: careful, app: orders}
@@ -508,8 +503,7 @@ class TuningHostTest {
     @CsvSource({"true, 128", "false, 256"})
     void failuresAfterAStep_revertIt_unlessOnlyACanaryHasThem(boolean onlyCanaries, String value) {
         bed.put(TuningFixture.FILE, "other: 1\nqueue:\n  size: 256\n");
-        policy(
-                """
+        policy("""
                 kind: TuningPolicy
                 metadata: {name: queue, app: orders}
                 spec:

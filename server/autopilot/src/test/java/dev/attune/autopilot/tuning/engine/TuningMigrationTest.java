@@ -28,8 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TuningMigrationTest {
     private static final String UNBOUNDED = POLICY.replace("  envelope: [32, 1024]\n", "");
     private static final String WITHOUT_GAIN = POLICY.replace(", gain: 0.0005", "");
-    private static final String FLAG =
-            """
+    private static final String FLAG = """
             kind: TuningPolicy
             metadata: {name: queue, app: orders}
             spec: {preset: flag-off, mode: auto, key: queue.size, steps: {when: 'avg(heap, 30s) > 0.8'}}

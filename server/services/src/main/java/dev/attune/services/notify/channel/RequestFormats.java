@@ -31,7 +31,8 @@ public final class RequestFormats {
     private record SlackSection(String type, SlackText text) {}
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    private record SlackText(String type, String text, @Nullable Boolean emoji) {}
+    private record SlackText(
+            String type, String text, @Nullable Boolean emoji) {}
 
     private record TeamsMessage(String type, List<TeamsAttachment> attachments) {}
 

@@ -11,12 +11,11 @@ public final class NotificationMetrics {
     private final AtomicLong failedWebhooks = new AtomicLong();
 
     void count(NotificationDelivery delivery, long times) {
-        AtomicLong counter =
-                switch (delivery.state()) {
-                    case PENDING -> retried;
-                    case DELIVERED -> delivered;
-                    case FAILED -> failed;
-                };
+        AtomicLong counter = switch (delivery.state()) {
+            case PENDING -> retried;
+            case DELIVERED -> delivered;
+            case FAILED -> failed;
+        };
         counter.addAndGet(times);
         if (delivery.state() == NotificationDelivery.State.FAILED
                 && delivery.channel().isEmpty()) failedWebhooks.addAndGet(times);

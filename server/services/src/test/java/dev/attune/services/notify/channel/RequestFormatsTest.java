@@ -76,10 +76,7 @@ final class RequestFormatsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             feishu   | 400 | {"code":9499,"msg":"too many request"} | false
             feishu   | 400 | {"code":99991400}                      | false
             feishu   | 200 | {"code":11232}                         | false
@@ -129,10 +126,7 @@ final class RequestFormatsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             slack    | 200 | ok                                                | true
             slack    | 200 | {"ok":true}                                       | true
             slack    | 200 | {"success":true}                                  | true

@@ -99,6 +99,7 @@ public final class OtherWorkRule {
 
     private static Stream<OtherWorkRule> listRules(Reference reference, List<Period> steps) {
         return reference.usual().others().keySet().stream()
+                .filter(WorkKind::isOwn)
                 .map(kind -> new OtherWorkRule(kind, reference, steps, Period.select(steps, kind), List.of()));
     }
 

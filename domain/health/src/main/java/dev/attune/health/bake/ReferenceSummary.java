@@ -43,7 +43,9 @@ public record ReferenceSummary(long step, Part usual, Part latest, int stepsPerR
         private static Part of(Period period) {
             List<String> instances = listBusiest(period.instances());
             SortedMap<WorkKind, Part> others = new TreeMap<>();
-            period.others().forEach((kind, each) -> others.put(kind, of(each)));
+            period.others().forEach((kind, each) -> {
+                if (kind.isOwn()) others.put(kind, of(each));
+            });
             return new Part(
                     period.steps(),
                     period.exposure(),

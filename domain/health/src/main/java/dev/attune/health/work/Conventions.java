@@ -4,7 +4,11 @@ import static dev.attune.health.work.WorkKind.CALLS;
 import static dev.attune.health.work.WorkKind.MESSAGES;
 import static dev.attune.health.work.WorkKind.QUERIES;
 import static dev.attune.health.work.WorkKind.RUNS;
+import static dev.attune.health.work.WorkLabels.nameBroker;
 import static dev.attune.health.work.WorkLabels.nameBy;
+import static dev.attune.health.work.WorkOutcome.DONE;
+import static dev.attune.health.work.WorkOutcome.FAILED;
+import static dev.attune.health.work.WorkOutcome.UNAVAILABLE;
 
 import dev.attune.signals.series.RequestMetric;
 import dev.attune.signals.series.RequestShape;
@@ -47,7 +51,7 @@ public final class Conventions {
             breakdown("spring_cloud_gateway_requests_seconds", "httpStatusCode", "routeId"),
             breakdown("spring_cloud_gateway_requests_milliseconds", "httpStatusCode", "routeId"));
 
-    /** The timers of all other work. */
+    /** The timers of the application's other work. */
     public static final List<WorkTimer> OTHER_WORK = List.of(
             // Spring's listeners, plain and observed
             timer(MESSAGES, "spring_kafka_listener", WorkLabels::nameKafkaListener, WorkLabels::readSpringResult),
@@ -74,6 +78,41 @@ public final class Conventions {
             timer(CALLS, "rpc_server_call_duration", WorkLabels::nameMethod, WorkLabels::readRpcCall),
             timer(CALLS, "rpc_server_duration", WorkLabels::nameMethod, WorkLabels::readRpcStatus));
 
+    /** The timers and counters of the calls to other services. An operation is one callee, which limits their number. */
+    public static final List<WorkTimer> OUTGOING_CALLS = List.of(
+            // RestTemplate, RestClient, WebClient and Feign's observations
+            outgoing("http_client_requests", WorkLabels::nameHost, WorkLabels::readHttpCall),
+            // The starter's timer for Feign, which has none of its own by default, and whose observations can miss
+            // timeouts
+            outgoing("attune_feign_client", WorkLabels::nameHost, WorkLabels::readHttpCall),
+            // Feign's timer without observations
+            outgoing(
+                    "feign_Feign",
+                    WorkLabels::nameHost,
+                    labels -> labels.containsKey("exception_name") ? FAILED : DONE),
+            // Micrometer's two interceptors for gRPC
+            outgoing("grpc_client", WorkLabels::nameMethod, WorkLabels::readRpcStatus),
+            outgoing("grpc_client_processing_duration", WorkLabels::nameMethod, WorkLabels::readRpcStatus),
+            // Spring's templates
+            outgoing("spring_kafka_template", nameBroker("Kafka"), WorkLabels::readSpringResult),
+            outgoing("spring_rabbit_template", nameBroker("RabbitMQ"), WorkLabels::readSpringResult),
+            outgoing("jms_message_publish", nameBroker("JMS"), WorkLabels::readSpringResult),
+            // RabbitMQ's client, because its template is not observed by default
+            counter("rabbitmq_published", _ -> "RabbitMQ", DONE),
+            counter("rabbitmq_failed_to_publish", _ -> "RabbitMQ", FAILED),
+            counter("rabbitmq_not_acknowledged_published", _ -> "RabbitMQ", FAILED),
+            counter("rabbitmq_unrouted_published", _ -> "RabbitMQ", FAILED),
+            // Resilience4j, whose timer leaves out the calls that an open breaker refuses
+            outgoing("resilience4j_circuitbreaker_calls", WorkLabels::nameBreaker, WorkLabels::readBreakerKind),
+            counter("resilience4j_circuitbreaker_not_permitted_calls", WorkLabels::nameBreaker, UNAVAILABLE),
+            // OpenTelemetry, each with its older name
+            outgoing("http_client_request_duration", WorkLabels::nameHost, WorkLabels::readHttpCall),
+            outgoing("http_client_duration", WorkLabels::nameHost, WorkLabels::readHttpCall),
+            outgoing("rpc_client_call_duration", WorkLabels::nameMethod, WorkLabels::readRpcCall),
+            outgoing("rpc_client_duration", WorkLabels::nameMethod, WorkLabels::readRpcStatus),
+            outgoing("messaging_client_operation_duration", WorkLabels::nameSending, WorkLabels::readErrorType),
+            outgoing("messaging_publish_duration", nameBroker("the broker"), WorkLabels::readErrorType));
+
     private static final List<RequestShape> SHAPES =
             ALL.stream().map(Convention::toShape).toList();
 
@@ -94,6 +133,17 @@ public final class Conventions {
             Function<Map<String, String>, String> operation,
             Function<Map<String, String>, WorkOutcome> outcome) {
         return new WorkTimer(kind, List.of(name + "_seconds", name + "_milliseconds"), operation, outcome);
+    }
+
+    private static WorkTimer outgoing(
+            String name,
+            Function<Map<String, String>, String> callee,
+            Function<Map<String, String>, WorkOutcome> outcome) {
+        return timer(WorkKind.OUTGOING, name, callee, outcome);
+    }
+
+    private static WorkTimer counter(String name, Function<Map<String, String>, String> callee, WorkOutcome outcome) {
+        return new WorkTimer(WorkKind.OUTGOING, List.of(name + WorkTimer.TOTAL), callee, _ -> outcome);
     }
 
     /** Returns the unit that the name of a timer says. */

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the timers of listeners, RPC servers and jobs into work. It stores no series and has a limit of its own, so that it takes no totals from
+ * Turns timers, such as those of listeners or of clients, into work. It stores no series and has a limit of its own, so that it takes no totals from
  * the requests. Not thread-safe.
  */
 final class OtherWorkRecorder {
@@ -22,10 +22,11 @@ final class OtherWorkRecorder {
     private static final int NAME_LENGTH_MAX = 200;
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}]");
     private static final Map<String, Metric> USUAL = index(Conventions.OTHER_WORK.stream());
+    private static final Map<String, Metric> OUTGOING = index(Conventions.OUTGOING_CALLS.stream());
 
     private final TrafficLog log;
     private final Map<String, Sender> senders = new TreeMap<>();
-    private Map<String, Metric> metrics = USUAL;
+    private Map<String, Metric> metrics;
     private int seriesCount;
     private long expiredStep;
 
@@ -46,8 +47,17 @@ final class OtherWorkRecorder {
         boolean hasCounters;
     }
 
-    OtherWorkRecorder(TrafficLog log) {
+    private OtherWorkRecorder(TrafficLog log, Map<String, Metric> metrics) {
         this.log = log;
+        this.metrics = metrics;
+    }
+
+    static OtherWorkRecorder ofOwnWork(TrafficLog log) {
+        return new OtherWorkRecorder(log, USUAL);
+    }
+
+    static OtherWorkRecorder ofOutgoingCalls(TrafficLog log) {
+        return new OtherWorkRecorder(log, OUTGOING);
     }
 
     private static Map<String, Metric> index(Stream<WorkTimer> timers) {
@@ -93,7 +103,8 @@ final class OtherWorkRecorder {
                 Metric metric = metrics.get(each.name());
                 boolean isHistogram = each.value() instanceof Measurement.Histogram;
                 if (metric == null || isHistogram != histograms || each.value() instanceof Measurement.Gauge) continue;
-                if (isHistogram == each.name().equals(metric.histogram)) read(instance, sender, metric, each, hasRoom);
+                if (isHistogram == each.name().equals(metric.histogram)
+                        || each.name().endsWith(WorkTimer.TOTAL)) read(instance, sender, metric, each, hasRoom);
             }
     }
 
@@ -137,7 +148,7 @@ final class OtherWorkRecorder {
 
     private static Increase readCounter(Totals totals, Measurement sample) {
         totals.hasCounters = true;
-        boolean isCount = sample.name().endsWith(WorkTimer.COUNT);
+        boolean isCount = !sample.name().endsWith(WorkTimer.SUM);
         double added = Double.NaN;
         if (sample.value() instanceof Measurement.Increase increase) added = increase.value();
         if (sample.value() instanceof Measurement.Counter counter) {

@@ -89,7 +89,7 @@ public record Period(
         if (!parts.stream().allMatch(Period::knowsOperations)) sum = sum.withoutOperations();
         if (parts.stream().allMatch(each -> each.others.isEmpty())) return sum;
         Map<WorkKind, Period> others = new EnumMap<>(WorkKind.class);
-        for (WorkKind kind : WorkKind.OTHERS) {
+        for (WorkKind kind : WorkKind.values()) {
             List<Period> own = parts.stream()
                     .flatMap(each -> Stream.ofNullable(each.others.get(kind)))
                     .toList();
@@ -136,16 +136,16 @@ public record Period(
         return parts.stream().map(each -> each.select(kind)).toList();
     }
 
-    /** Returns the kinds of which any work has ended. */
+    /** Returns the kinds of its own work of which any has ended. */
     public List<WorkKind> listKinds() {
         return Stream.of(WorkKind.values())
-                .filter(each -> select(each).total.all() > 0)
+                .filter(each -> each.isOwn() && select(each).total.all() > 0)
                 .toList();
     }
 
-    /** Returns the work of all kinds together. It shows whether there was work; harm shows only in a single kind. */
+    /** Returns its own work of all kinds together. It shows whether there was work; harm shows only in a single kind. */
     public Work sumKinds() {
-        return others.values().stream().map(Period::total).reduce(total, Work::plus);
+        return WorkKind.OTHERS.stream().map(each -> select(each).total).reduce(total, Work::plus);
     }
 
     /** Returns the instances that had the most kinds of work. A consumer without a partition is not among them, even if it runs jobs. */

@@ -143,7 +143,8 @@ public final class TrafficLog {
         }
         noteReport(instance);
         // Another exporter may report the requests at another pace.
-        if (instances.containsKey(instance) && step - lastRequestStep > GAP_STEPS_MAX) measureGap(instance);
+        if (kind.isOwn() && instances.containsKey(instance) && step - lastRequestStep > GAP_STEPS_MAX)
+            measureGap(instance);
         openKind(kind).add(step, instance, operation, work, followedUntil.containsKey(instance));
     }
 
@@ -202,9 +203,9 @@ public final class TrafficLog {
         return hasLog;
     }
 
-    /** Returns whether the application has reported a timer of other work than requests. */
+    /** Returns whether the application has reported a timer of its own work other than requests. */
     public boolean hasOtherWork() {
-        return !kinds.isEmpty();
+        return kinds.keySet().stream().anyMatch(WorkKind::isOwn);
     }
 
     /** Returns whether the application is a web service, however quiet. */

@@ -22,6 +22,8 @@ public final class TrafficRecorder implements RequestListener {
 
     private final TrafficLog log;
     private final OtherWorkRecorder otherWork;
+    // Apart, so that many callees cannot use up the series of the application's own work.
+    private final OtherWorkRecorder outgoing;
     private Map<RequestMetric, Convention> conventions = BY_METRIC;
     // An application may measure its requests in two conventions, of which only one must count.
     private String countedMetric = "";
@@ -30,7 +32,8 @@ public final class TrafficRecorder implements RequestListener {
 
     public TrafficRecorder(TrafficLog log) {
         this.log = log;
-        this.otherWork = new OtherWorkRecorder(log);
+        this.otherWork = OtherWorkRecorder.ofOwnWork(log);
+        this.outgoing = OtherWorkRecorder.ofOutgoingCalls(log);
     }
 
     /** Sets the application's own request metric; null for the usual names. */
@@ -51,11 +54,13 @@ public final class TrafficRecorder implements RequestListener {
      */
     public void readOtherWork(String instance, List<Measurement> report, boolean hasRoom) {
         otherWork.read(instance, report, hasRoom);
+        outgoing.read(instance, report, hasRoom);
     }
 
     /** Returns the metrics that it needs from each report, besides those of requests. */
     public Set<String> listMetrics() {
         Set<String> names = new HashSet<>(otherWork.listMetrics());
+        names.addAll(outgoing.listMetrics());
         names.addAll(Conventions.IN_PROGRESS);
         names.add(Conventions.READY);
         names.add(Conventions.LOG_SENT);
@@ -65,11 +70,12 @@ public final class TrafficRecorder implements RequestListener {
     /** Frees the memory for other work, which is less important than the totals of requests. */
     public void dropOtherWork() {
         otherWork.clear();
+        outgoing.clear();
     }
 
     /** Estimates its memory, without that of the log. */
     public long bytes() {
-        return otherWork.bytes();
+        return otherWork.bytes() + outgoing.bytes();
     }
 
     @Override
@@ -108,7 +114,8 @@ public final class TrafficRecorder implements RequestListener {
     public void noteTimers(Supplier<SentMetrics> sent) {
         if (log.hasRecentRequests()) return;
         log.noteOtherTimers(sent.get().listTimers().stream()
-                .filter(name -> !otherWork.listMetrics().contains(name))
+                .filter(name -> !otherWork.listMetrics().contains(name)
+                        && !outgoing.listMetrics().contains(name))
                 .filter(name -> conventions.keySet().stream()
                         .noneMatch(each -> each.name().equals(name)))
                 .toList());

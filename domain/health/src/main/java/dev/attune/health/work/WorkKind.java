@@ -10,9 +10,11 @@ public enum WorkKind {
     QUERIES("GraphQL requests"),
     RUNS("runs"),
     /** What an application measures with a timer of its own. */
-    OPERATIONS("operations");
+    OPERATIONS("operations"),
+    /** The calls that an application makes to other services. The last release cannot read this name, so it is never stored. */
+    OUTGOING("outgoing calls");
 
-    /** All but HTTP requests. */
+    /** The application's own work, without HTTP requests. */
     public static final List<WorkKind> OTHERS = List.of(MESSAGES, CALLS, QUERIES, RUNS, OPERATIONS);
 
     private final String noun;
@@ -29,7 +31,13 @@ public enum WorkKind {
     /** Returns the work of an operation in words, such as {@code messages of the listener invoices}. */
     public String describe(String operation) {
         if (operation.equals(Period.ALL)) return noun;
-        return noun + (this == REQUESTS ? " to " : " of ") + operation;
+        if (operation.startsWith(WorkLabels.BREAKER)) return "calls through " + operation;
+        return noun + (this == REQUESTS || this == OUTGOING ? " to " : " of ") + operation;
+    }
+
+    /** Returns whether the application does it for others. Only such work is its traffic, and shows that it is well. */
+    public boolean isOwn() {
+        return this != OUTGOING;
     }
 
     /** Returns whether one piece of work may fail again and again. */

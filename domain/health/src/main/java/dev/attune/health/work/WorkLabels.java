@@ -7,6 +7,8 @@ import java.util.regex.Pattern;
 
 /** Reads operations and outcomes from the labels that libraries give their timers. */
 final class WorkLabels {
+    static final String BREAKER = "the circuit breaker ";
+
     /** Spring Kafka appends the number of the consumer thread, and begins a generated id with a package. */
     private static final Pattern KAFKA_AFFIXES = Pattern.compile("^org\\.springframework\\.kafka\\.|-\\d+$");
 
@@ -50,6 +52,51 @@ final class WorkLabels {
     static String nameGraphQlType(Map<String, String> labels) {
         String type = find(labels, "graphql_operation_type", "graphql_operation");
         return type.isEmpty() ? "the schema" : "the type " + type;
+    }
+
+    /** Names the other side of an HTTP call. Feign has the name of its client instead. */
+    static String nameHost(Map<String, String> labels) {
+        String host = find(labels, "client_name", "clientName", "client", "server_address", "net_peer_name");
+        return host.isEmpty() || host.equals("none") ? "unnamed hosts" : host;
+    }
+
+    /** Names where a message was sent: its destination if the series has that, or else the broker. */
+    static Function<Map<String, String>, String> nameBroker(String broker) {
+        return labels -> {
+            String destination = find(labels, "messaging_destination_template", "messaging_destination_name");
+            return destination.isEmpty() ? broker : "the destination " + destination;
+        };
+    }
+
+    /** OpenTelemetry has one timer for sending, receiving and acknowledging. */
+    static String nameSending(Map<String, String> labels) {
+        return switch (find(labels, "messaging_operation_type", "messaging_operation_name")) {
+            case "send", "publish" -> nameBroker("the broker").apply(labels);
+            default -> "";
+        };
+    }
+
+    static String nameBreaker(Map<String, String> labels) {
+        return BREAKER + find(labels, "name");
+    }
+
+    /** The exceptions that a breaker ignores are the caller's fault, like 4xx. */
+    static WorkOutcome readBreakerKind(Map<String, String> labels) {
+        return switch (find(labels, "kind")) {
+            case "successful" -> WorkOutcome.DONE;
+            case "failed" -> WorkOutcome.FAILED;
+            case "ignored" -> WorkOutcome.REFUSED;
+            default -> WorkOutcome.UNKNOWN;
+        };
+    }
+
+    /** A call has failed if it has no status, as after a timeout, or if its response could not be read. */
+    static WorkOutcome readHttpCall(Map<String, String> labels) {
+        WorkOutcome outcome =
+                WorkOutcome.ofHttpStatus(find(labels, "status", "http_response_status_code", "http_status_code"));
+        String error = find(labels, "error", "error_type");
+        boolean isUnread = outcome == WorkOutcome.DONE && !error.isEmpty() && !error.equals("none");
+        return outcome == WorkOutcome.UNKNOWN || isUnread ? WorkOutcome.FAILED : outcome;
     }
 
     /** Reads the {@code result} of Spring's plain timers, or else the {@code error} that every observation has. */

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /**
  * How one library measures work other than HTTP requests: a row of {@link Conventions}.
  *
- * @param names the names of the timer, each with its unit
+ * @param names the names of the timer, each with its unit, or that of a counter
  * @param operation names the operation of a series, such as {@code the listener invoices}; empty for a probe, which is no work
  * @param outcome returns the outcome of the work in a series
  */
@@ -20,10 +20,18 @@ public record WorkTimer(
         Function<Map<String, String>, WorkOutcome> outcome) {
     static final String COUNT = "_count";
     static final String SUM = "_sum";
+    static final String TOTAL = "_total";
 
     private static final String LABEL = "([a-zA-Z_]\\w{0,99})";
     private static final Pattern TEXT =
             Pattern.compile("([a-zA-Z_][\\w:]{0,199}), ?" + LABEL + "(!?=)([\\w.:-]{1,100})(?:, ?" + LABEL + ")?");
+
+    /** Returns the names of the counters that say how much work has ended. */
+    public List<String> listCounts() {
+        return names.stream()
+                .map(each -> each.endsWith(TOTAL) ? each : each + COUNT)
+                .toList();
+    }
 
     /** Reads {@code METRIC,LABEL=FAILURE[,OPERATION_LABEL]}, or the same with {@code LABEL!=SUCCESS}. */
     public static WorkTimer parse(String text) {

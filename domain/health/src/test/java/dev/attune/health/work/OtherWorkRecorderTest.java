@@ -8,6 +8,7 @@ import dev.attune.signals.series.Steps;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +55,16 @@ final class OtherWorkRecorderTest {
             rpc_server_duration_milliseconds | rpc_system=apache_dubbo rpc_service=B rpc_method=C | CALLS | the method B/C | UNKNOWN
             grpc_server_seconds | rpc_service=B rpc_method=C grpc_status_code=UNAUTHENTICATED | CALLS | the method B/C | REFUSED
             graphql_request_seconds | outcome=ERROR | QUERIES | the schema | FAILED
+            http_client_requests_milliseconds | client_name=cards status=200 error=none | OUTGOING | cards | DONE
+            http_client_requests_seconds | clientName=cards status=IO_ERROR | OUTGOING | cards | FAILED
+            http_client_request_duration_seconds | server_address=cards http_response_status_code=200 | OUTGOING | cards | DONE
+            http_client_request_duration_seconds | server_address=cards http_response_status_code=401 error_type=401 | OUTGOING | cards | REFUSED
+            http_client_request_duration_seconds | server_address=cards error_type=E | OUTGOING | cards | FAILED
+            http_client_duration_milliseconds | net_peer_name=cards http_status_code=503 | OUTGOING | cards | UNAVAILABLE
+            rpc_client_duration_milliseconds | rpc_service=B rpc_method=C rpc_grpc_status_code=4 | OUTGOING | the method B/C | FAILED
+            rpc_client_call_duration_seconds | rpc_system_name=dubbo rpc_method=B/C | OUTGOING | the method B/C | DONE
+            messaging_publish_duration_seconds | messaging_destination_name=t error_type=E | OUTGOING | the destination t | FAILED
+            messaging_client_operation_duration_seconds | messaging_operation_type=send messaging_destination_name=t | OUTGOING | the destination t | DONE
             jobs_seconds | job=mail result=failed | OPERATIONS | the job mail | FAILED
             jobs_seconds | result=sent | OPERATIONS | jobs_seconds | DONE
             jobs_seconds | job=mail | OPERATIONS | the job mail | UNKNOWN
@@ -94,6 +105,39 @@ final class OtherWorkRecorderTest {
         assertThat(report(true, observe("grpc_server_seconds", labels, 5, false))
                         .listKinds())
                 .isEmpty();
+    }
+
+    private static Measurement call(String host) {
+        return observe("http_client_requests_seconds", Map.of("client_name", host, "status", "200"), 5, false);
+    }
+
+    @Test
+    void outgoingCalls_areNotTheApplicationsOwnWork() {
+        Period found = report(true, call("cards"));
+
+        assertThat(found.select(WorkKind.OUTGOING).total().done()).isEqualTo(5);
+        assertThat(found.listKinds()).isEmpty();
+        assertThat(found.sumKinds()).isEqualTo(Work.NONE);
+        assertThat(log.listWorking()).isEmpty();
+        assertThat(log.hasOtherWork()).isFalse();
+    }
+
+    @Test
+    void endlessCallees_areBounded_andCostNoOwnWork() {
+        countMessages(count(SUCCESS, 900));
+        countMessages(count(SUCCESS, 900));
+        Period calls = report(
+                        true,
+                        IntStream.range(0, 60_000).mapToObj(i -> call("h" + i)).toArray(Measurement[]::new))
+                .select(WorkKind.OUTGOING);
+        long bytes = recorder.bytes();
+        report(true, call("another"));
+
+        assertThat(calls.operations().names()).hasSize(100);
+        assertThat(calls.incomplete()).isTrue();
+        assertThat(recorder.bytes()).isEqualTo(bytes);
+        assertThat(countMessages(count(Map.of("name", "invoices-0", "result", "failure"), 7)))
+                .isEqualTo(7);
     }
 
     @Test

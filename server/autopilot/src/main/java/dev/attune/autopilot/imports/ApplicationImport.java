@@ -8,6 +8,7 @@ import dev.attune.autopilot.signals.InstanceNames;
 import dev.attune.autopilot.signals.LeaderSignalStore;
 import dev.attune.autopilot.signals.MetricCoverage;
 import dev.attune.autopilot.signals.SignalScope;
+import dev.attune.http.Problems;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.signals.series.Steps;
@@ -48,6 +49,7 @@ final class ApplicationImport {
     private long matchedMillis;
     private long readMillis;
     private int seriesCount;
+    private boolean readsCalls = true;
 
     ApplicationImport(
             SignalScope scope,
@@ -132,7 +134,18 @@ final class ApplicationImport {
                 : nowMillis - readMillis + steps.times(LATE_STEPS);
         List<ScrapedProcess> processes =
                 histories.values().stream().map(ScrapeHistory::process).toList();
-        return select(queries.readSamples(processes, windowMillis), budget, nowMillis);
+        readsCalls |= replays;
+        return select(queries.readSamples(processes, windowMillis, readsCalls), budget, nowMillis)
+                .exceptionallyCompose(failure -> {
+                    if (!readsCalls || !isTooLarge(failure)) return CompletableFuture.failedFuture(failure);
+                    // Many callees must not cost the application's own work.
+                    readsCalls = false;
+                    return select(queries.readSamples(processes, windowMillis, false), budget, nowMillis);
+                });
+    }
+
+    private static boolean isTooLarge(Throwable failure) {
+        return Problems.unwrap(failure) instanceof AttuneException known && known.code() == ErrorCode.TOO_LARGE;
     }
 
     private MetricCoverage ingest(List<RawSeries> series, boolean replays, long nowMillis) {

@@ -19,7 +19,9 @@ final class ScrapeHistory {
 
     private record Name(String metric, SortedMap<String, String> labels) {
         boolean isCounter() {
-            return metric.endsWith(WorkQueries.COUNT) || metric.endsWith(WorkQueries.SUM);
+            return metric.endsWith(WorkQueries.COUNT)
+                    || metric.endsWith(WorkQueries.SUM)
+                    || metric.endsWith(WorkQueries.TOTAL);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.attune.autopilot.imports;
 
 import dev.attune.autopilot.signals.InstanceNames;
 import dev.attune.health.work.Conventions;
+import dev.attune.health.work.WorkTimer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,6 +19,7 @@ record WorkQueries(List<String> ownTimers) {
     static final String NAME = "__name__";
     static final String COUNT = "_count";
     static final String SUM = "_sum";
+    static final String TOTAL = "_total";
 
     private static final int PROCESSES_MAX = 5_000;
     private static final int CLAIMS_MAX = 2_000;
@@ -51,10 +53,16 @@ record WorkQueries(List<String> ownTimers) {
                 .collect(Collectors.joining(" or ", "topk(" + PROCESSES_MAX + ", ", ")"));
     }
 
-    /** Returns a query for the raw samples of some processes. It leaves out the buckets, which are most of the series. */
-    String readSamples(Collection<ScrapedProcess> processes, long windowMillis) {
+    /**
+     * Returns a query for the raw samples of some processes. It leaves out the buckets, which are most of the series.
+     *
+     * @param withCalls whether it has the counts of outgoing calls too
+     */
+    String readSamples(Collection<ScrapedProcess> processes, long windowMillis, boolean withCalls) {
+        List<WorkTimer> calls = withCalls ? Conventions.OUTGOING_CALLS : List.of();
         Stream<String> names = Stream.of(
                         listTimers().flatMap(each -> Stream.of(each + COUNT, each + SUM)),
+                        calls.stream().flatMap(each -> each.listCounts().stream()),
                         Conventions.IN_PROGRESS.stream(),
                         Stream.of(Conventions.READY))
                 .flatMap(each -> each);

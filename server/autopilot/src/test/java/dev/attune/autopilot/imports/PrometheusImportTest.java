@@ -12,6 +12,7 @@ import dev.attune.health.bake.IncidentRule;
 import dev.attune.health.canary.Visibility;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.WorkKind;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +82,25 @@ final class PrometheusImportTest {
             }
             assertThat(verdicts.values()).singleElement().matches(each -> each.result() == result);
             assertThat(bake.chooseUndo().write().isPresent()).isEqualTo(fails);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,90", "true,0"})
+    void outgoingCalls_areImported_unlessTheyAreTooMany(boolean areTooMany, double refused) throws IOException {
+        try (ScrapedFleet fleet = new ScrapedFleet(10, 0)) {
+            fleet.hasEndlessCallees = areTooMany;
+            fleet.pods.getFirst().refusesCalls = true;
+            fleet.pass(120);
+
+            fleet.prepare();
+
+            Period recent = read(fleet, log -> Period.sum(log.readRecent()));
+            assertThat(recent.select(WorkKind.OUTGOING)
+                            .get("the circuit breaker cards")
+                            .unavailable())
+                    .isEqualTo(refused);
+            assertThat(read(fleet, Visibility::of)).isEqualTo(Visibility.CANARY);
         }
     }
 

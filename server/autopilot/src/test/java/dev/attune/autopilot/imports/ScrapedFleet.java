@@ -38,6 +38,8 @@ import java.util.stream.IntStream;
 public final class ScrapedFleet implements AutoCloseable {
     public static final SignalScope BILLING = new SignalScope("prod", "billing");
 
+    private static final String REFUSED_CALLS = "resilience4j_circuitbreaker_not_permitted_calls_total";
+
     public final List<Pod> pods = IntStream.range(1, 4).mapToObj(Pod::new).toList();
     public final LeaderSignalStore store;
     public final PrometheusImport imports;
@@ -45,6 +47,9 @@ public final class ScrapedFleet implements AutoCloseable {
 
     /** While it is down, Prometheus neither scrapes nor responds. */
     public volatile boolean isDown;
+
+    /** Whether a result with the outgoing calls is too large for a node. */
+    volatile boolean hasEndlessCallees;
 
     /** Responses wait for this. */
     volatile CompletableFuture<Void> delay = CompletableFuture.completedFuture(null);
@@ -64,6 +69,9 @@ public final class ScrapedFleet implements AutoCloseable {
         public boolean hangs;
         public double seconds = 0.02;
         String timer = "http_server_requests_seconds";
+        /** Whether an open circuit breaker refuses one call a second. */
+        boolean refusesCalls;
+
         private final String address;
         private final Map<Map<String, String>, Double> totals = new HashMap<>();
         private final Map<Map<String, String>, NavigableMap<Long, Double>> scraped = new HashMap<>();
@@ -79,6 +87,19 @@ public final class ScrapedFleet implements AutoCloseable {
 
         private void serve(Random random) {
             int count = hangs ? 0 : 7 + random.nextInt(7);
+            if (refusesCalls)
+                totals.merge(
+                        Map.of(
+                                "__name__",
+                                REFUSED_CALLS,
+                                "job",
+                                "billing",
+                                "instance",
+                                address + ":8080",
+                                "name",
+                                "cards"),
+                        1.0,
+                        Double::sum);
             totals.merge(label("_count"), (double) count, Double::sum);
             totals.merge(label("_sum"), count * seconds * (0.7 + 0.6 * random.nextDouble()), Double::sum);
         }
@@ -177,6 +198,7 @@ public final class ScrapedFleet implements AutoCloseable {
                 .longValue();
         ObjectNode response = Json.object().put("status", "success");
         ArrayNode result = response.putObject("data").putArray("result");
+        if (hasEndlessCallees && form.contains(REFUSED_CALLS)) response.put("padding", "x".repeat(17 << 20));
         for (Pod pod : pods) {
             if (form.startsWith("query=topk")) {
                 ObjectNode series = result.addObject();
@@ -186,6 +208,7 @@ public final class ScrapedFleet implements AutoCloseable {
             }
             long window = 1_000 * Long.parseLong(form.replaceFirst(".*\\[(\\d+)s]&.*", "$1"));
             pod.scraped.forEach((labels, samples) -> {
+                if (!form.contains(labels.getOrDefault("__name__", ""))) return;
                 ArrayNode values = result.addObject().putPOJO("metric", labels).putArray("values");
                 samples.subMap(at - window, false, at, true)
                         .forEach((millis, value) ->

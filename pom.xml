@@ -53,67 +53,68 @@
   <properties>
     <!-- The version of Attune. It stands nowhere else. -->
     <revision>0.1.0-SNAPSHOT</revision>
-    <maven.compiler.release>17</maven.compiler.release>
+    <!-- The model, the SDK and the starter run inside applications, so they are compiled for Java 17. -->
+    <maven.compiler.release>25</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
-    <checkstyle.version>12.3.1</checkstyle.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
 
-    <jspecify.version>1.0.0</jspecify.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <netty.version>4.2.21.Final</netty.version>
-    <vertx.version>5.2.3</vertx.version>
-    <protobuf.version>4.33.6</protobuf.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <vertx.version>5.2.5</vertx.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <jraft.version>1.4.1</jraft.version>
-    <h2.version>2.4.240</h2.version>
-    <jgit.version>7.8.1.202611041320-r</jgit.version>
+    <h2.version>2.6.260</h2.version>
+    <jgit.version>8.0.0.202612020050-r</jgit.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson.version>2.21.9</jackson.version>
-    <caffeine.version>3.2.4</caffeine.version>
-    <guava.version>33.5.0-jre</guava.version>
+    <jackson.version>2.23.1</jackson.version>
+    <caffeine.version>3.3.1</caffeine.version>
+    <guava.version>33.8.0-jre</guava.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <json-schema.version>1.5.9</json-schema.version>
     <victools.version>4.38.0</victools.version>
-    <re2j.version>1.8</re2j.version>
-    <jmustache.version>1.16</jmustache.version>
+    <re2j.version>1.9</re2j.version>
+    <jmustache.version>1.17</jmustache.version>
     <ddsketch.version>0.8.3</ddsketch.version>
-    <!-- The newest whose generated code runs on the protobuf above. -->
-    <cel.version>0.11.1</cel.version>
-    <!-- The newest whose generated code runs on the protobuf above. -->
-    <opentelemetry-proto.version>1.8.0-alpha</opentelemetry-proto.version>
-    <opentelemetry.version>1.62.0</opentelemetry.version>
-    <hipparchus.version>4.0.3</hipparchus.version>
+    <cel.version>0.15.0</cel.version>
+    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <hipparchus.version>5.0</hipparchus.version>
     <cron-utils.version>9.2.1</cron-utils.version>
-    <nimbus.version>11.37.1</nimbus.version>
-    <unboundid.version>7.0.6</unboundid.version>
+    <nimbus.version>11.39.1</nimbus.version>
+    <unboundid.version>7.0.7</unboundid.version>
     <commonmark.version>0.33.0</commonmark.version>
 
     <!-- The starter is compiled against the first and tested with both. -->
     <spring-boot.version>3.5.16</spring-boot.version>
-    <spring-boot4.version>4.1.2</spring-boot4.version>
-    <druid.version>1.2.27</druid.version>
-    <dynamic-datasource.version>4.3.1</dynamic-datasource.version>
+    <spring-boot4.version>4.2.1</spring-boot4.version>
+    <druid.version>1.2.28</druid.version>
+    <dynamic-datasource.version>4.6.0</dynamic-datasource.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <spring-cloud-context.version>4.3.3</spring-cloud-context.version>
-    <spring-cloud-context5.version>5.0.3</spring-cloud-context5.version>
-    <junit6.version>6.0.3</junit6.version>
+    <spring-cloud-context5.version>5.1.1</spring-cloud-context5.version>
+    <junit6.version>6.1.3</junit6.version>
 
-    <junit.version>5.14.3</junit.version>
+    <!-- The testkit must work with the JUnit of Spring Boot 3. -->
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
+    <!-- Later versions print instructions for coding agents into the output of tests. -->
     <jqwik.version>1.9.3</jqwik.version>
-    <archunit.version>1.5.0</archunit.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <jmh.version>1.37</jmh.version>
-    <grpc.version>1.82.0</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <zookeeper.version>3.9.4</zookeeper.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
     <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
-    <!-- The version that ZooKeeper names. -->
-    <snappy.version>1.1.10.5</snappy.version>
+    <snappy.version>1.1.10.13</snappy.version>
 
     <!-- Extra JVM flags for forked tests; modules append what their dependencies need. Test JVMs are short-lived, so the
          optimizing compiler would cost more CPU time than it saves. Without that compiler, the default code cache is too small. -->
@@ -176,7 +177,7 @@
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency>
         <groupId>io.vertx</groupId><artifactId>vertx-core</artifactId><version>${vertx.version}</version>
-        <!-- Its POM adds Jackson 3 only in builds on JDK 21 or newer. -->
+        <!-- Attune uses Jackson 2. -->
         <exclusions><exclusion><groupId>tools.jackson.core</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
@@ -239,7 +240,7 @@
     <pluginManagement>
       <plugins>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <compilerArgs>
@@ -249,11 +250,11 @@
           </configuration>
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
         <plugin>
           <!-- Sets attune.build to the version and the commit, or to the version alone without Git or a .git of this project. -->
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version>
           <executions>
             <execution>
               <id>find-commit</id><phase>prepare-package</phase><goals><goal>run</goal></goals>
@@ -272,17 +273,17 @@
             </execution>
           </executions>
         </plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin>
-          <groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>3.10.2</version>
-          <configuration><protocVersion>${protobuf.version}</protocVersion></configuration>
+          <groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>5.1.14</version>
+          <configuration><protoc>${protobuf.version}</protoc></configuration>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version>
           <configuration>
             <argLine>@{attune.test.agent} ${attune.test.jvmFlags}</argLine>
             <!-- Without a UTF-8 locale, a JVM can use only ASCII in file names. -->
@@ -298,7 +299,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.7.0</version>
           <configuration>
             <argLine>@{attune.test.agent} ${attune.test.jvmFlags}</argLine>
             <environmentVariables><LANG>C.UTF-8</LANG></environmentVariables>
@@ -342,7 +343,7 @@
     <plugins>
       <plugin>
         <!-- Writes the version into the POMs that are installed. -->
-        <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>1.7.0</version>
+        <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>1.10.2</version>
         <configuration>
           <flattenMode>resolveCiFriendliesOnly</flattenMode>
           <updatePomFile>true</updatePomFile>
@@ -350,14 +351,14 @@
         <executions><execution><phase>verify</phase><goals><goal>flatten</goal></goals></execution></executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.6.2</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version>
         <executions>
           <execution>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireMavenVersion><version>[3.8.7,)</version></requireMavenVersion>
-                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
                 <banDuplicatePomDependencyVersions/>
               </rules>
             </configuration>
@@ -441,7 +442,7 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.13</version>
+            <groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.16</version>
             <executions>
               <execution>
                 <goals><goal>prepare-agent</goal></goals>
@@ -491,7 +492,7 @@
             <configuration><skip>false</skip></configuration>
           </plugin>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.3.1</version>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.5.0</version>
             <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
           </plugin>
           <plugin>

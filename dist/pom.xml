@@ -130,7 +130,7 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version>
             <executions>
               <execution>
                 <id>archive</id>
@@ -147,7 +147,7 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.14</version>
+            <groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.15</version>
             <executions>
               <execution>
                 <id>debian</id>
@@ -193,7 +193,7 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.1</version>
+            <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.3</version>
             <executions>
               <execution>
                 <id>bill-of-materials</id>

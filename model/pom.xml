@@ -14,13 +14,14 @@
 
   <properties>
     <attune.internal>false</attune.internal>
+    <maven.compiler.release>17</maven.compiler.release>
     <attune.doclint>all,-missing</attune.doclint>
   </properties>
 
   <build>
     <plugins>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId><artifactId>templating-maven-plugin</artifactId><version>3.0.0</version>
+        <groupId>org.codehaus.mojo</groupId><artifactId>templating-maven-plugin</artifactId><version>3.2.0</version>
         <executions><execution><goals><goal>filter-sources</goal></goals></execution></executions>
       </plugin>
     </plugins>

@@ -13,10 +13,6 @@ jobs:
   verify:
     runs-on: ubuntu-latest
     timeout-minutes: 30
-    strategy:
-      fail-fast: false
-      matrix:
-        java: [17, 21, 25]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -24,14 +20,9 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       - run: mvn verify
-      - run: ls dist/target/attune/lib > libraries.txt
-      - uses: actions/upload-artifact@v6
-        with:
-          name: jdk-${{ matrix.java }}
-          path: libraries.txt
 
   # The format, the architecture rules and the manual's references.
   static:
@@ -46,7 +37,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: mvn spotless:check checkstyle:check package -Pstatic -Dattune.packages.skip
 
@@ -72,7 +63,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: mvn package -pl dist,testing/testkit -am -Dattune.packages.skip -Dtest='TestServerTest,PrivatePathsTest' -Dattune.test.excludedGroups= -Dsurefire.failIfNoSpecifiedTests=false
       - run: |
@@ -85,11 +76,3 @@ jobs:
           "$attune" cluster snapshot save backup
       - if: failure()
         run: cat server.log
-
-  # A library's POM can add dependencies for newer JDKs, which the full run would never test.
-  same-libraries:
-    needs: verify
-    runs-on: ubuntu-latest
-    steps:
-      - uses: actions/download-artifact@v7
-      - run: diff --from-file jdk-17/libraries.txt jdk-21/libraries.txt jdk-25/libraries.txt

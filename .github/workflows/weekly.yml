@@ -14,7 +14,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 180
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       # The tests create network namespaces, mount small disks and kill process trees.
       options: --privileged --init
     steps:

@@ -14,6 +14,7 @@
 
   <properties>
     <attune.internal>false</attune.internal>
+    <maven.compiler.release>17</maven.compiler.release>
     <attune.doclint>all,-missing</attune.doclint>
   </properties>
 

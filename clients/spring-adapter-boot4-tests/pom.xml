@@ -13,7 +13,7 @@
   <description>Runs the adapters' tests on Spring Boot 4.</description>
 
   <properties>
-    <junit.version>${junit6.version}</junit.version>
+    <junit.version>5.14.5</junit.version>
     <!-- Only the profiles `full` and `rest` build this module's tests, and both run all of them. -->
     <maven.test.skip>${attune.quick}</maven.test.skip>
     <attune.test.groups/>
@@ -24,7 +24,7 @@
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>${spring-boot4.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-bom</artifactId><version>${resilience4j.version}</version><type>pom</type><scope>import</scope></dependency>
-      <dependency><groupId>org.springframework.cloud</groupId><artifactId>spring-cloud-dependencies</artifactId><version>2025.1.3</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.springframework.cloud</groupId><artifactId>spring-cloud-dependencies</artifactId><version>2026.0.1</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
 

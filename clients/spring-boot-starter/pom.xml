@@ -14,6 +14,7 @@
 
   <properties>
     <attune.internal>false</attune.internal>
+    <maven.compiler.release>17</maven.compiler.release>
   </properties>
 
   <dependencyManagement>
@@ -52,7 +53,7 @@
     <dependency><groupId>org.springframework</groupId><artifactId>spring-context-support</artifactId><optional>true</optional></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-framework-common</artifactId><version>${resilience4j.version}</version><optional>true</optional></dependency>
-    <dependency><groupId>io.github.openfeign</groupId><artifactId>feign-core</artifactId><version>13.6</version><optional>true</optional></dependency>
+    <dependency><groupId>io.github.openfeign</groupId><artifactId>feign-core</artifactId><version>13.20</version><optional>true</optional></dependency>
 
     <dependency><groupId>dev.attune</groupId><artifactId>attune-testkit</artifactId><scope>test</scope></dependency>
     <dependency>
@@ -66,7 +67,7 @@
     <!-- Wraps property sources, as libraries that decrypt values do. -->
     <dependency><groupId>com.github.ulisesbocchio</groupId><artifactId>jasypt-spring-boot</artifactId><version>3.0.5</version><scope>test</scope></dependency>
     <!-- An example of the manual implements its ConfigSource. -->
-    <dependency><groupId>org.eclipse.microprofile.config</groupId><artifactId>microprofile-config-api</artifactId><version>3.1</version><scope>test</scope></dependency>
+    <dependency><groupId>org.eclipse.microprofile.config</groupId><artifactId>microprofile-config-api</artifactId><version>3.1.3</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -13,7 +13,7 @@
   <description>Runs the starter's tests against the same starter jar, on Spring Boot 4.1 and JUnit 6.</description>
 
   <properties>
-    <junit.version>${junit6.version}</junit.version>
+    <junit.version>5.14.5</junit.version>
     <!-- Only the profiles `full` and `rest` build this module's tests, and both ignore their tags. -->
     <maven.test.skip>${attune.quick}</maven.test.skip>
     <attune.test.groups/>
@@ -44,7 +44,7 @@
     <!-- Wraps property sources, as libraries that decrypt values do. -->
     <dependency><groupId>com.github.ulisesbocchio</groupId><artifactId>jasypt-spring-boot</artifactId><version>3.0.5</version><scope>test</scope></dependency>
     <!-- An example of the manual implements its ConfigSource. -->
-    <dependency><groupId>org.eclipse.microprofile.config</groupId><artifactId>microprofile-config-api</artifactId><version>3.1</version><scope>test</scope></dependency>
+    <dependency><groupId>org.eclipse.microprofile.config</groupId><artifactId>microprofile-config-api</artifactId><version>3.1.3</version><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.cloud</groupId><artifactId>spring-cloud-context</artifactId><version>${spring-cloud-context5.version}</version><scope>test</scope></dependency>
   </dependencies>
 

@@ -56,22 +56,22 @@
     </dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-jdk</artifactId><scope>test</scope></dependency>
     <!-- Finds the clients of other centres, each of which runs on a class path of its own. -->
-    <dependency><groupId>eu.maveniverse.maven.mima</groupId><artifactId>context</artifactId><version>2.4.45</version><scope>test</scope></dependency>
-    <dependency><groupId>eu.maveniverse.maven.mima.runtime</groupId><artifactId>standalone-static</artifactId><version>2.4.45</version><scope>test</scope></dependency>
+    <dependency><groupId>eu.maveniverse.maven.mima</groupId><artifactId>context</artifactId><version>2.4.48</version><scope>test</scope></dependency>
+    <dependency><groupId>eu.maveniverse.maven.mima.runtime</groupId><artifactId>standalone-static</artifactId><version>2.4.48</version><scope>test</scope></dependency>
     <dependency>
       <!-- For the script of axe that lies in it; nothing here needs Selenium. -->
-      <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>4.10.2</version><scope>test</scope>
+      <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>4.14.1</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
       <!-- An identity provider that is not ours. -->
-      <groupId>no.nav.security</groupId><artifactId>mock-oauth2-server</artifactId><version>2.1.10</version><scope>test</scope>
+      <groupId>no.nav.security</groupId><artifactId>mock-oauth2-server</artifactId><version>6.0.2</version><scope>test</scope>
       <exclusions>
         <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>1.64.0</version><scope>test</scope>
+      <groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>1.66.1</version><scope>test</scope>
       <!-- Playwright runs on the installed Node.js instead of this bundle of 200 MB. -->
       <exclusions><exclusion><groupId>com.microsoft.playwright</groupId><artifactId>driver-bundle</artifactId></exclusion></exclusions>
     </dependency>

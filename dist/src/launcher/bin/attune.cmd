@@ -23,5 +23,5 @@ set _ATTUNE_COMMAND_LINE=%*
 exit /b %ERRORLEVEL%
 
 :no_java
-echo attune: no Java found ^(expected: JDK 17 or newer, by JAVA_HOME or as java on PATH^) 1>&2
+echo attune: no Java found ^(expected: JDK 25 or newer, by JAVA_HOME or as java on PATH^) 1>&2
 exit /b 1

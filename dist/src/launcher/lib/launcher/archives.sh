@@ -31,7 +31,7 @@ use_archive() {
   local archive=$cds/$1.jsa make=-XX:ArchiveClassesAtExit take=-XX:SharedArchiveFile
   [ -n "${ATTUNE_NO_CDS:-}" ] && return 0
   # The ahead-of-time cache holds linked classes and the compiler's profiles too, and takes twice as long to make.
-  if [ "$1" = server ] && [ "$java_major" -ge 25 ]; then
+  if [ "$1" = server ]; then
     archive=$cds/$1.aot make=-XX:AOTCacheOutput take=-XX:AOTCache
     flags+=('-Xlog:aot*=off')
   fi

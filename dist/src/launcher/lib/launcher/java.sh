@@ -8,7 +8,7 @@ find_java() {
     [ -x "$JAVA_HOME/bin/java" ] || die "JAVA_HOME is $JAVA_HOME, but there is no bin/java in it"
     java=$JAVA_HOME/bin/java
   else
-    java=$(command -v java) || die "no Java found (expected: JDK 17 or newer, by JAVA_HOME or as java on PATH)"
+    java=$(command -v java) || die "no Java found (expected: JDK 25 or newer, by JAVA_HOME or as java on PATH)"
   fi
   local resolved release=
   resolved=$(readlink -f "$java" 2> /dev/null) || resolved=$java
@@ -16,7 +16,7 @@ find_java() {
   if [ ! -r "$java_home/release" ]; then
     # A stub or shim (macOS, asdf, jenv): ask the JVM where it is.
     java_home=$("$java" -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java\.home = //p') || true
-    [ -x "$java_home/bin/java" ] || die "$java does not start a JVM (expected: JDK 17 or newer; set JAVA_HOME)"
+    [ -x "$java_home/bin/java" ] || die "$java does not start a JVM (expected: JDK 25 or newer; set JAVA_HOME)"
   fi
   java=$java_home/bin/java
   # Reading one small file is 40 ms cheaper than asking the JVM.
@@ -30,7 +30,7 @@ find_java() {
   [ "$java_major" = 1 ] && java_major=$(printf '%s' "$java_version" | cut -d. -f2)
   java_build=${release:-$java_home}
   [ -n "$java_major" ] || die "$java does not tell its version"
-  [ "$java_major" -ge 17 ] || die "$java is Java $java_version (expected: 17 or newer)"
+  [ "$java_major" -ge 25 ] || die "$java is Java $java_version (expected: 25 or newer)"
 }
 
 # The JVM reads arguments and names of files as the locale says; without one it makes question marks of all that is not

@@ -36,8 +36,6 @@ add_options() {
 use_common_options() {
   flags=()
   add_options common
-  [ "$java_major" -lt 23 ] || flags+=(--sun-misc-unsafe-memory-access=allow)
-  [ "$java_major" -lt 24 ] || flags+=(--enable-native-access=ALL-UNNAMED)
 }
 
 use_client_options() {
@@ -51,8 +49,6 @@ use_server_options() {
   add_options server
   add_heap_options "${ATTUNE_HEAP:-512m}"
   [ "$(nproc 2> /dev/null || getconf _NPROCESSORS_ONLN)" -gt 4 ] || add_options server-few-cores
-  # The counters for jstat would wake an idle node 20 times a second.
-  [ "$java_major" -gt 21 ] || flags+=(-XX:PerfDataSamplingInterval=1000)
 }
 
 # The serial collector makes the best use of a small heap. But its full collections stop a node for longer the more data it holds, and

@@ -24,8 +24,8 @@ import java.util.concurrent.TimeoutException;
 
 /** Makes typical SDK calls over a session, for {@link CdsWarmup}. */
 final class CdsWarmupSession {
-    // From Java 25, the archive also stores JIT profiles.
-    private static final int ROUNDS = Runtime.version().feature() >= 25 ? 500 : 1;
+    // The archive also stores JIT profiles.
+    private static final int ROUNDS = 500;
     private static final long WAIT_SECONDS = 10;
     private static final Bytes KEY = Bytes.utf8("train");
     private static final Coordinate FILE = new Coordinate("train", "train", "default", "application.yaml");

@@ -1,5 +1,6 @@
 package dev.attune.server.node;
 
+import com.sun.management.ThreadMXBean;
 import dev.attune.consensus.LogStatus;
 import dev.attune.http.LiveStreams;
 import dev.attune.http.RouteTable;
@@ -146,24 +147,15 @@ record NodeMetrics(
         Runtime jvm = Runtime.getRuntime();
         out.gauge("attune_heap_used_bytes", "Used heap", jvm.totalMemory() - jvm.freeMemory());
         out.gauge("attune_heap_max_bytes", "Largest heap", jvm.maxMemory());
-        var allocated = out.family("attune_heap_allocated_bytes_total", "counter", "Heap that was allocated");
-        measureAllocatedBytes().ifPresent(bytes -> allocated.sample("", bytes));
+        out.family("attune_heap_allocated_bytes_total", "counter", "Heap that was allocated")
+                .sample(
+                        "",
+                        ManagementFactory.getPlatformMXBean(ThreadMXBean.class).getTotalThreadAllocatedBytes());
         out.gauge(
                 "attune_heap_index_bytes",
                 "Heap that the index of keys takes, about",
                 core.host().indexBytes());
         out.gauge("attune_heap_index_max_bytes", "From there on new keys are refused", FullHeapRule.indexBytesMax());
-    }
-
-    /** Returns nothing on early updates of JDK 17, which lack the method. */
-    private static OptionalLong measureAllocatedBytes() {
-        try {
-            return OptionalLong.of((Long) Class.forName("com.sun.management.ThreadMXBean")
-                    .getMethod("getTotalThreadAllocatedBytes")
-                    .invoke(ManagementFactory.getThreadMXBean()));
-        } catch (ReflectiveOperationException e) {
-            return OptionalLong.empty();
-        }
     }
 
     /** Returns the size of a file tree. Files that are deleted meanwhile count as 0. */

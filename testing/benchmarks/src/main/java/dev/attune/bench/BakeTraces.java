@@ -2,7 +2,7 @@ package dev.attune.bench;
 
 import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
-import dev.attune.health.bake.Harm;
+import dev.attune.health.compare.Harm;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;

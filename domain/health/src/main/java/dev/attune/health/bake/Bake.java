@@ -1,6 +1,8 @@
 package dev.attune.health.bake;
 
 import dev.attune.health.bake.BakedChange.Kind;
+import dev.attune.health.compare.Found;
+import dev.attune.health.compare.Harm;
 import dev.attune.health.work.ErrorHistory;
 import dev.attune.health.work.PackedTable;
 import dev.attune.health.work.Period;
@@ -343,11 +345,11 @@ public final class Bake {
         return reaction == Reaction.PROTECT && harm.isUndoable();
     }
 
-    private Optional<HarmRule.Found> apply(HarmRule rule, TrafficLog log, List<Period> steps) {
+    private Optional<Found> apply(HarmRule rule, TrafficLog log, List<Period> steps) {
         boolean isOverdue = isUndoOverdue(log.step());
         // An intended effect shows on some instances before the others.
         HarmRule ofInstances = hasIntendedWrite() ? rule.beyond(WriteExcuse.INTENDED) : rule;
-        Optional<HarmRule.Found> remaining = isOverdue ? ofInstances.findOnInstances() : Optional.empty();
+        Optional<Found> remaining = isOverdue ? ofInstances.findOnInstances() : Optional.empty();
         return remaining
                 .filter(each -> isLimited(each.harm(), steps) && mayOutlastUndo(each, log))
                 .or(() -> rule.find(log.errors())
@@ -356,7 +358,7 @@ public final class Bake {
     }
 
     /** Single instances are judged only for an undo. A later write must not be blamed for one that is stopped. */
-    private boolean mayOutlastUndo(HarmRule.Found found, TrafficLog log) {
+    private boolean mayOutlastUndo(Found found, TrafficLog log) {
         return finding != null
                 || !hasWriteSinceUndo()
                 || Sighting.of(found, log.step() - 1).onsetStep() <= undoStep + TrafficLog.MINUTE_STEPS;

@@ -1,5 +1,7 @@
 package dev.attune.health.bake;
 
+import dev.attune.health.compare.Found;
+import dev.attune.health.compare.Harm;
 import dev.attune.health.work.TrafficLog;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,7 @@ final class ExcusedEffects {
     Sighting examine(Sighting found, List<WriteExcuse> excuses, HarmRule rule, TrafficLog log) {
         WriteExcuse excuse = chooseExcuse(found.harm(), excuses);
         if (excuse == WriteExcuse.NONE) return found;
-        HarmRule.Found rest = rule.beyond(excuse).find(log.errors()).orElse(null);
+        Found rest = rule.beyond(excuse).find(log.errors()).orElse(null);
         if (rest != null && (excuse.isIntended() || rest.harm().isUndoable())) return Sighting.of(rest, log.step() - 1);
         log.acceptPresent();
         if (excuse.isIntended()) intended = found.harm();

@@ -1,5 +1,7 @@
 package dev.attune.health.bake;
 
+import dev.attune.health.compare.Found;
+import dev.attune.health.compare.Harm;
 import dev.attune.health.work.ErrorHistory;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
@@ -77,9 +79,6 @@ public final class HarmRule {
     /** @param rise of the share of such responses */
     private record Threshold(Symptom symptom, double rise, Also also, boolean sure) {}
 
-    /** Harm, and how many steps ago it had begun at the latest. */
-    public record Found(Harm harm, int stepsSinceOnset) {}
-
     /** @param steps the steps since the first write, oldest first */
     public HarmRule(Reference reference, List<Period> steps) {
         this(reference, steps, WriteExcuse.NONE, false);
@@ -123,12 +122,12 @@ public final class HarmRule {
     /** Returns the clearest harm to the application. */
     public Optional<Found> find(ErrorHistory errors) {
         Optional<Found> ofRequests = findOnRequests();
-        if (ofRequests.filter(each -> each.harm.sure()).isPresent()) return ofRequests;
+        if (ofRequests.filter(each -> each.harm().sure()).isPresent()) return ofRequests;
         Optional<Found> ofOtherWork = isBrief
                 ? OtherWorkRule.findIncident(reference, steps)
                 : OtherWorkRule.findOnAll(reference, steps, this::isExcused);
         return ofOtherWork
-                .filter(each -> each.harm.sure())
+                .filter(each -> each.harm().sure())
                 .or(() -> ofRequests)
                 .or(() -> ofOtherWork)
                 .or(() -> findNewError(errors));
@@ -142,7 +141,7 @@ public final class HarmRule {
 
     private Optional<Found> findOnRequests() {
         Optional<Found> unready = findUnready();
-        return unready.filter(each -> each.harm.sure())
+        return unready.filter(each -> each.harm().sure())
                 .or(() -> findShare(OF_ALL, Period.ALL, REQUESTS_MIN))
                 .or(() -> unready)
                 .or(() -> findSilence(Period.ALL))
@@ -181,7 +180,7 @@ public final class HarmRule {
         }
         return first == null
                 ? Optional.empty()
-                : Optional.of(new Found(first.harm.limitTo(names), first.stepsSinceOnset));
+                : Optional.of(new Found(first.harm().limitTo(names), first.stepsSinceOnset()));
     }
 
     private Optional<Window> findWindow(int stepsMin, double eventsMin, ToDoubleFunction<Period> events) {
@@ -194,7 +193,7 @@ public final class HarmRule {
         return reference.usual().operations().names().stream()
                 .filter(each -> !each.equals(Period.UNMATCHED))
                 .flatMap(each -> rule.apply(each).stream())
-                .max(Comparator.comparingLong(each -> each.harm.count()));
+                .max(Comparator.comparingLong(each -> each.harm().count()));
     }
 
     private Optional<Found> findUnready() {
@@ -442,7 +441,7 @@ public final class HarmRule {
                 .distinct()
                 .filter(template -> errors.isNewSince(template, reference.step()))
                 .flatMap(template -> countLines(template).stream())
-                .max(Comparator.comparingLong(each -> each.harm.count()));
+                .max(Comparator.comparingLong(each -> each.harm().count()));
     }
 
     private Optional<Found> countLines(String template) {

@@ -1,5 +1,7 @@
 package dev.attune.health.bake;
 
+import dev.attune.health.compare.Harm;
+
 /**
  * How an application is worse than in its last hour.
  *

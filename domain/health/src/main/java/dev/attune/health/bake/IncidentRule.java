@@ -1,5 +1,7 @@
 package dev.attune.health.bake;
 
+import dev.attune.health.compare.Found;
+import dev.attune.health.compare.Harm;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
@@ -38,7 +40,7 @@ public final class IncidentRule {
         if (steps.isEmpty()) return Optional.empty();
         Reference recent = log.readReference(Math.min(step, log.step()) - COMPARED_STEPS);
         for (Period usual : listUsual(log, recent)) {
-            Optional<HarmRule.Found> found =
+            Optional<Found> found =
                     HarmRule.ofLastMoments(recent.withUsual(usual), steps).find(log.errors());
             if (found.isEmpty()) continue;
             Harm harm = found.get().harm();

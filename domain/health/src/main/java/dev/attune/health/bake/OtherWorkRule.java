@@ -1,6 +1,7 @@
 package dev.attune.health.bake;
 
-import dev.attune.health.bake.HarmRule.Found;
+import dev.attune.health.compare.Found;
+import dev.attune.health.compare.Harm;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;

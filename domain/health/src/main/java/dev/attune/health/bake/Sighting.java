@@ -1,5 +1,8 @@
 package dev.attune.health.bake;
 
+import dev.attune.health.compare.Found;
+import dev.attune.health.compare.Harm;
+
 /**
  * Harm that the rule has found in the newest steps.
  *
@@ -7,7 +10,7 @@ package dev.attune.health.bake;
  * @param excuse the excuse of a write that covers all of it; otherwise {@code NONE}
  */
 record Sighting(Harm harm, long onsetStep, WriteExcuse excuse) {
-    static Sighting of(HarmRule.Found found, long lastStep) {
+    static Sighting of(Found found, long lastStep) {
         return new Sighting(found.harm(), lastStep - found.stepsSinceOnset(), WriteExcuse.NONE);
     }
 

@@ -1,5 +1,6 @@
 package dev.attune.health.bake;
 
+import dev.attune.health.compare.Harm;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;

@@ -1,5 +1,6 @@
 package dev.attune.health.bake;
 
+import dev.attune.health.compare.Harm;
 import dev.attune.health.work.Symptom;
 
 /** What a write is not undone for. The protection stops mistakes, not decisions. */

@@ -1,6 +1,6 @@
 package dev.attune.health.canary;
 
-import dev.attune.health.bake.Harm;
+import dev.attune.health.compare.Harm;
 import dev.attune.health.guards.GuardSpec;
 import dev.attune.health.guards.OtherWorkGuard;
 import dev.attune.health.guards.StageReview;

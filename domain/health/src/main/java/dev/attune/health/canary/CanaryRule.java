@@ -1,7 +1,8 @@
 package dev.attune.health.canary;
 
-import dev.attune.health.bake.Harm;
 import dev.attune.health.bake.HarmRule;
+import dev.attune.health.compare.Found;
+import dev.attune.health.compare.Harm;
 import dev.attune.health.guards.CanaryCondition;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
@@ -72,7 +73,7 @@ public final class CanaryRule {
         return new HarmRule(
                         own, steps.stream().map(each -> each.limitTo(canaries)).toList())
                 .find(log.errors())
-                .map(HarmRule.Found::harm)
+                .map(Found::harm)
                 .filter(each -> each.symptom() != Symptom.SLOWS || isSlowerThanOthers(each))
                 .filter(each -> each.symptom() != Symptom.SILENT || !(each.mayBeIdleness() || isIdle()));
     }
@@ -87,7 +88,7 @@ public final class CanaryRule {
     Optional<Harm> findOnAll() {
         return new HarmRule(reference, steps)
                 .find(log.errors())
-                .map(HarmRule.Found::harm)
+                .map(Found::harm)
                 .filter(each -> !each.mayBeHarmless());
     }
 

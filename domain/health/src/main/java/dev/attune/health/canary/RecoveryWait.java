@@ -1,6 +1,6 @@
 package dev.attune.health.canary;
 
-import dev.attune.health.bake.Harm;
+import dev.attune.health.compare.Harm;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.TrafficLog;

@@ -1,8 +1,8 @@
 package dev.attune.health.guards;
 
-import dev.attune.health.bake.Harm;
-import dev.attune.health.bake.HarmRule;
 import dev.attune.health.bake.OtherWorkRule;
+import dev.attune.health.compare.Found;
+import dev.attune.health.compare.Harm;
 import dev.attune.health.guards.StageReview.Concern;
 import dev.attune.health.verdict.GuardVerdict;
 import dev.attune.health.verdict.StageVerdict;
@@ -59,12 +59,12 @@ public record OtherWorkGuard(List<Result> results, Optional<Harm> sharedHarm, bo
                 > 0;
         return new OtherWorkGuard(
                 results,
-                OtherWorkRule.findOnAll(before, steps).map(HarmRule.Found::harm).filter(each -> !each.mayBeHarmless()),
+                OtherWorkRule.findOnAll(before, steps).map(Found::harm).filter(each -> !each.mayBeHarmless()),
                 !hasRequests && (!results.isEmpty() || before.coversAnyKind()));
     }
 
     private static Result evaluate(WorkKind kind, OtherWorkRule rule, Work work, int steps) {
-        Optional<Harm> harm = rule.find().map(HarmRule.Found::harm);
+        Optional<Harm> harm = rule.find().map(Found::harm);
         Optional<Harm> sign = harm.or(rule::findSuspicion);
         Verdict verdict = harm.isPresent() ? Verdict.REGRESSION : sign.isPresent() ? Verdict.INCONCLUSIVE : Verdict.OK;
         String reason = sign.map(each -> each.describe()

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
-import dev.attune.health.bake.Harm;
+import dev.attune.health.compare.Harm;
 import dev.attune.signals.series.Sample;
 import dev.attune.signals.series.SeriesId;
 import dev.attune.signals.series.SignalLimits;

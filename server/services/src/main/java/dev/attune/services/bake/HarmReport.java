@@ -9,7 +9,7 @@ import dev.attune.api.rollouts.IntentAdvice;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
-import dev.attune.health.bake.Harm;
+import dev.attune.health.compare.Harm;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.WorkKind;
 import dev.attune.model.Bytes;

@@ -1,7 +1,7 @@
 package dev.attune.services.bake;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.attune.health.bake.Harm;
+import dev.attune.health.compare.Harm;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.WorkKind;
 import java.util.List;

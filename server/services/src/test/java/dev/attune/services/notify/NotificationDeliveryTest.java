@@ -11,7 +11,7 @@ import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
 import dev.attune.harness.rest.RecordingReceiver;
-import dev.attune.health.bake.Harm;
+import dev.attune.health.compare.Harm;
 import dev.attune.http.Json;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;

@@ -1,4 +1,4 @@
-package dev.attune.health.bake;
+package dev.attune.health.compare;
 
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.WorkKind;
@@ -63,13 +63,13 @@ public record Harm(
     }
 
     /** Returns whether this harm should replace an open finding: it is clearer, or it is sure and the other is of a lesser kind. */
-    boolean exceeds(Harm open) {
+    public boolean exceeds(Harm open) {
         if (!sure) return isUndoable() && !open.isUndoable();
         return !open.sure || symptom.compareTo(open.symptom) < 0;
     }
 
     /** Returns whether it is of a kind for an automatic undo. 4xx responses and redirects must be sure, because clients cause waves of them. */
-    boolean isUndoable() {
+    public boolean isUndoable() {
         return switch (symptom) {
             case FAILS, ABANDONED, SILENT, SLOWS -> instances.isEmpty() && !mayBeHarmless();
             case DIES, UNREADY, REJECTS, REDIRECTS -> sure;
@@ -87,7 +87,7 @@ public record Harm(
         return mayBeIdleness() || mayBeRetries;
     }
 
-    Harm limitTo(List<String> names) {
+    public Harm limitTo(List<String> names) {
         return new Harm(symptom, subject, names, before, after, count, false, kind, mayBeRetries);
     }
 
@@ -141,11 +141,11 @@ public record Harm(
                 + (more > 0 ? " and " + more + " more" : "");
     }
 
-    static String formatShare(double share) {
+    public static String formatShare(double share) {
         return String.format(Locale.ROOT, share > 0 && share < 0.095 ? "%.1f%%" : "%.0f%%", 100 * share);
     }
 
-    static String formatDuration(double seconds) {
+    public static String formatDuration(double seconds) {
         return String.format(Locale.ROOT, seconds < 0.01 ? "%.1f ms" : "%.0f ms", 1_000 * seconds);
     }
 }

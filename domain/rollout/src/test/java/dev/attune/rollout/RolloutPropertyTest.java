@@ -8,6 +8,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Directive;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.agent.Agent;
 import dev.attune.rollout.agent.ClientTraits;
 import dev.attune.rollout.agent.InstanceWrite;
@@ -232,7 +233,7 @@ final class RolloutPropertyTest {
             Optional<VerdictRecord> verdict = random.nextInt(3) == 0
                     ? Optional.of(new VerdictRecord(
                             record.step(),
-                            VerdictRecord.Judgement.values()[random.nextInt(20) == 0 ? 2 : 1],
+                            random.nextInt(20) == 0 ? Judgement.FAILED : Judgement.PASSED,
                             random.nextInt(4) == 0 ? Double.NaN : 1,
                             "p99"))
                     : Optional.empty();

@@ -1,6 +1,6 @@
 package dev.attune.bench;
 
-import dev.attune.health.canary.CanaryJudge.Result;
+import dev.attune.model.rollout.Judgement;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -98,8 +98,8 @@ public final class CanaryTraces implements Callable<Integer> {
                 "%d | %d | %d | %d | %d (%.2f%%) | %d | %s",
                 writes,
                 writes - endings.size(),
-                count(endings, Result.PASSED),
-                count(endings, Result.NOT_JUDGED),
+                count(endings, Judgement.PASSED),
+                count(endings, Judgement.NOT_JUDGED),
                 failed,
                 100.0 * failed / Math.max(1, endings.size()),
                 endings.stream().filter(ReplayedFleet.Ending::hasFailedATest).count(),
@@ -108,7 +108,7 @@ public final class CanaryTraces implements Callable<Integer> {
                         : seconds[seconds.length / 2] + " s | " + seconds[seconds.length - 1] + " s");
     }
 
-    private static long count(List<ReplayedFleet.Ending> endings, Result result) {
+    private static long count(List<ReplayedFleet.Ending> endings, Judgement result) {
         return endings.stream()
                 .filter(each -> each.decision().result() == result)
                 .count();

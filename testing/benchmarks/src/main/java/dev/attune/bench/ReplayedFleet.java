@@ -3,7 +3,6 @@ package dev.attune.bench;
 import dev.attune.health.canary.CanaryCandidates;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.CanaryJudge.Decision;
-import dev.attune.health.canary.CanaryJudge.Result;
 import dev.attune.health.canary.CanaryRule;
 import dev.attune.health.canary.Visibility;
 import dev.attune.health.guards.CanaryCondition;
@@ -17,6 +16,7 @@ import dev.attune.health.work.Conventions;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.TrafficRecorder;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.signals.series.ComparisonSide;
 import dev.attune.signals.series.ConnectedInstances;
 import dev.attune.signals.series.Disturbances;
@@ -61,7 +61,7 @@ final class ReplayedFleet {
     /** The last decision on a write, and how long the writer has waited for it. */
     record Ending(Decision decision, boolean hasFailedATest, long seconds) {
         boolean isReleased() {
-            return decision.result() == Result.PASSED || decision.result() == Result.NOT_JUDGED;
+            return decision.result() == Judgement.PASSED || decision.result() == Judgement.NOT_JUDGED;
         }
     }
 
@@ -107,11 +107,11 @@ final class ReplayedFleet {
             boolean mayReplace = tested.size() - failures < REPLACEMENTS_MAX;
             tested.add(canary);
             Decision decision = runTest(judge, canary, before, first, mayReplace);
-            if (decision.result() == Result.DOUBT) failures++;
+            if (decision.result() == Judgement.DOUBT) failures++;
             long withdrawn = log.step();
-            if (decision.result() == Result.IDLE || (decision.result() == Result.DOUBT && failures == 1))
+            if (decision.result() == Judgement.IDLE || (decision.result() == Judgement.DOUBT && failures == 1))
                 decision = await(() -> judge.awaitRecovery(log, withdrawn, tested));
-            if (decision.result() != Result.WELL)
+            if (decision.result() != Judgement.WELL)
                 return new Ending(decision, failures > 0, STEPS.times((int) (log.step() - first)) / 1_000);
         }
     }
@@ -137,7 +137,7 @@ final class ReplayedFleet {
 
     private Decision await(Supplier<Decision> check) {
         Decision decision = check.get();
-        for (; decision.result() == Result.WAITING; decision = check.get()) advance();
+        for (; decision.result() == Judgement.WAITING; decision = check.get()) advance();
         return decision;
     }
 

@@ -9,6 +9,7 @@ import dev.attune.health.verdict.GuardVerdict;
 import dev.attune.health.verdict.Verdict;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.TrafficLog;
+import dev.attune.model.rollout.Judgement;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -46,26 +47,8 @@ public final class CanaryJudge {
     private boolean isOnlyLog;
     private @Nullable Failure failure;
 
-    /** The possible decisions, in ascending order of precedence. */
-    public enum Result {
-        PASSED,
-        /** The write goes on, and its writer is told why the canary proves little. */
-        NOT_JUDGED,
-        /** The value is withdrawn, and a test may begin. */
-        WELL,
-        WAITING,
-        /** Another instance should be the canary. */
-        IDLE,
-        /** The write is rolled back, but nothing proves that it does harm. */
-        UNTESTED,
-        /** The test has failed. The write is rolled back unless it can get a second one. */
-        DOUBT,
-        /** The value does harm. */
-        FAILED
-    }
-
     /** A result with its figures, or with what is missing. */
-    public record Decision(Result result, String reason) {}
+    public record Decision(Judgement result, String reason) {}
 
     /**
      * The state of a test.
@@ -111,11 +94,11 @@ public final class CanaryJudge {
         if (review.stage().verdict() == Verdict.OK)
             return rule.lacksStatus()
                     ? new Decision(
-                            Result.NOT_JUDGED,
+                            Judgement.NOT_JUDGED,
                             "the metric of the requests has no HTTP status, so failures are invisible")
-                    : new Decision(Result.PASSED, reason);
+                    : new Decision(Judgement.PASSED, reason);
         if (visibility != null && visibility != Visibility.CANARY)
-            return new Decision(Result.NOT_JUDGED, "it " + visibility.describeGap());
+            return new Decision(Judgement.NOT_JUDGED, "it " + visibility.describeGap());
         return decideOpen(review, rule, stage, log.step() - stage.changedStep);
     }
 
@@ -128,20 +111,20 @@ public final class CanaryJudge {
                 && listOpenGuards(review).findAny().isEmpty();
         boolean endsQuietly =
                 steps >= CanaryRule.STAGE_STEPS + (lacksOnlyTime ? 1 : 0) && stage.hasHistory && rule.isQuiet();
-        if (!isIdle && !endsQuietly && !stage.isOverdue) return new Decision(Result.WAITING, reason);
+        if (!isIdle && !endsQuietly && !stage.isOverdue) return new Decision(Judgement.WAITING, reason);
 
         Optional<String> errors = rule.findExcessFailures();
         if (errors.isPresent()) return fail(new Failure(errors.get(), stage.canaries, Set.of(ERRORS), false));
-        if (isIdle) return new Decision(Result.IDLE, "has no work");
-        if (!stage.isOverdue && hasDoubt(review, rule)) return new Decision(Result.WAITING, reason);
+        if (isIdle) return new Decision(Judgement.IDLE, "has no work");
+        if (!stage.isOverdue && hasDoubt(review, rule)) return new Decision(Judgement.WAITING, reason);
         Optional<String> harm = rule.findOnCanaries()
                 .map(Harm::describe)
                 .or(() -> Optional.of(reason).filter(any -> review.concern() == StageReview.Concern.VANISHING))
                 .or(() -> rule.findOnAll().map(each -> "on all instances together, " + each.describe()));
         if (harm.isPresent()) return fail(new Failure(harm.get(), stage.canaries, Set.of(), false));
         if (isOnlyLog && review.stage().verdict() == Verdict.INCONCLUSIVE && !hasDoubt(review, rule))
-            return new Decision(Result.PASSED, "the canary kept running, and logged no new error");
-        return new Decision(isEarlierFailureOpen(review) ? Result.UNTESTED : Result.NOT_JUDGED, reason);
+            return new Decision(Judgement.PASSED, "the canary kept running, and logged no new error");
+        return new Decision(isEarlierFailureOpen(review) ? Judgement.UNTESTED : Judgement.NOT_JUDGED, reason);
     }
 
     private boolean hasDoubt(StageReview review, CanaryRule rule) {
@@ -176,7 +159,7 @@ public final class CanaryJudge {
 
     private Decision fail(Failure found) {
         failure = found;
-        return new Decision(Result.DOUBT, found.reason);
+        return new Decision(Judgement.DOUBT, found.reason);
     }
 
     /**
@@ -186,16 +169,16 @@ public final class CanaryJudge {
      */
     public Decision awaitRecovery(TrafficLog log, long withdrawnStep, Collection<String> tested) {
         RecoveryWait wait = new RecoveryWait(reference, log.readSince(withdrawnStep + 1));
-        if (!wait.isDue()) return new Decision(Result.WAITING, "the instances report for half a minute first");
+        if (!wait.isDue()) return new Decision(Judgement.WAITING, "the instances report for half a minute first");
         Optional<String> own = wait.findOnTested(tested);
         Failure last = failure;
         if (last != null && last.isPrompt) {
-            if (own.isEmpty() && wait.haveSucceeded(last.canaries)) return new Decision(Result.FAILED, last.reason);
+            if (own.isEmpty() && wait.haveSucceeded(last.canaries)) return new Decision(Judgement.FAILED, last.reason);
             failure = new Failure(last.reason, last.canaries, last.guards, false);
         }
         Optional<String> obstacle = own.or(wait::findOnOthers).or(wait::findRestart);
         if (log.step() - withdrawnStep >= CanaryRule.RECOVERY_STEPS)
-            return new Decision(Result.UNTESTED, obstacle.orElse(""));
-        return obstacle.map(each -> new Decision(Result.WAITING, each)).orElse(new Decision(Result.WELL, ""));
+            return new Decision(Judgement.UNTESTED, obstacle.orElse(""));
+        return obstacle.map(each -> new Decision(Judgement.WAITING, each)).orElse(new Decision(Judgement.WELL, ""));
     }
 }

@@ -7,6 +7,7 @@ import dev.attune.health.bake.BakeVerdict;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.scenarios.SimulatedShop.Gauges;
 import dev.attune.health.work.TrafficLog;
+import dev.attune.model.rollout.Judgement;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -30,15 +31,15 @@ final class BothJudgesTest {
     private static final String LATE = "the harm begins too late for a stage of 90 seconds";
     private static final String OUTAGE = "only a second test tells a long outage from harm to all instances";
 
-    private enum Result {
+    private enum Finding {
         CLEAR,
         NOT_JUDGED,
         HARM
     }
 
-    private record Judged(Result result, String reason, boolean sure, int seconds) {}
+    private record Judged(Finding result, String reason, boolean sure, int seconds) {}
 
-    private record Difference(Result stage, Result bake, String why) {}
+    private record Difference(Finding stage, Finding bake, String why) {}
 
     private static final RouteScenario ABANDONED =
             ofRelease("clients abandon all requests soon", x -> x.abandon(ALL, ShopSecond.ABANDONED, 1, 0.1));
@@ -84,26 +85,26 @@ final class BothJudgesTest {
             of("a short loss of readiness", x -> x.isReady = x.time < 30 || x.time > 45));
 
     private static final Map<String, Difference> DIFFERENCES = Map.ofEntries(
-            differ("a filter answers a share with 429", Result.HARM, Result.NOT_JUDGED, WIDER),
-            differ("401 beside usual 404", Result.HARM, Result.CLEAR, WIDER),
-            differ("slower after the canary left a slowdown last", Result.HARM, Result.CLEAR, WIDER),
-            differ("slower late in the stage", Result.CLEAR, Result.HARM, LATE),
+            differ("a filter answers a share with 429", Finding.HARM, Finding.NOT_JUDGED, WIDER),
+            differ("401 beside usual 404", Finding.HARM, Finding.CLEAR, WIDER),
+            differ("slower after the canary left a slowdown last", Finding.HARM, Finding.CLEAR, WIDER),
+            differ("slower late in the stage", Finding.CLEAR, Finding.HARM, LATE),
             differ(
                     "the baseline starves",
-                    Result.HARM,
-                    Result.CLEAR,
+                    Finding.HARM,
+                    Finding.CLEAR,
                     "without a canary, no instance keeps the old value"),
-            differ(CALLERS_MOVE.name(), Result.NOT_JUDGED, Result.CLEAR, "an idle canary proves nothing"),
+            differ(CALLERS_MOVE.name(), Finding.NOT_JUDGED, Finding.CLEAR, "an idle canary proves nothing"),
             differ(
                     "streams that clients abandon, and a falling load",
-                    Result.NOT_JUDGED,
-                    Result.NOT_JUDGED,
+                    Finding.NOT_JUDGED,
+                    Finding.NOT_JUDGED,
                     "few requests succeed"),
-            differ("an unrelated slowdown ends", Result.CLEAR, Result.HARM, OUTAGE),
-            differ("an unrelated outage ends", Result.CLEAR, Result.HARM, OUTAGE),
-            differ("an outage of the login ends", Result.CLEAR, Result.HARM, OUTAGE));
+            differ("an unrelated slowdown ends", Finding.CLEAR, Finding.HARM, OUTAGE),
+            differ("an unrelated outage ends", Finding.CLEAR, Finding.HARM, OUTAGE),
+            differ("an outage of the login ends", Finding.CLEAR, Finding.HARM, OUTAGE));
 
-    private static Map.Entry<String, Difference> differ(String scenario, Result stage, Result bake, String why) {
+    private static Map.Entry<String, Difference> differ(String scenario, Finding stage, Finding bake, String why) {
         return Map.entry(scenario, new Difference(stage, bake, why));
     }
 
@@ -125,15 +126,15 @@ final class BothJudgesTest {
     static Stream<Arguments> bothJudges_agree() {
         return Stream.concat(
                 Stream.concat(HARMFUL.stream(), RouteScenario.HARMFUL.stream())
-                        .map(each -> Arguments.of(Named.of(each.name(), each), Result.HARM)),
+                        .map(each -> Arguments.of(Named.of(each.name(), each), Finding.HARM)),
                 Stream.concat(HARMLESS.stream(), RouteScenario.HARMLESS_IN_A_STAGE.stream())
-                        .map(each -> Arguments.of(Named.of(each.name(), each), Result.CLEAR)));
+                        .map(each -> Arguments.of(Named.of(each.name(), each), Finding.CLEAR)));
     }
 
     @Tag("full")
     @ParameterizedTest(name = "{0}")
     @MethodSource
-    void bothJudges_agree(RouteScenario scenario, Result right) {
+    void bothJudges_agree(RouteScenario scenario, Finding right) {
         Difference expected = DIFFERENCES.getOrDefault(scenario.name(), new Difference(right, right, "none"));
         Judged stage = runStage(scenario, Gauges.OF_THE_STARTER);
         Judged bake = runBake(scenario, Gauges.OF_THE_STARTER);
@@ -156,7 +157,7 @@ final class BothJudgesTest {
         SimulatedShop shop = open(UNREADY, Gauges.OF_THE_STARTER);
 
         assertThat(shop.runProtected())
-                .isEqualTo(new CanaryJudge.Decision(CanaryJudge.Result.FAILED, "readiness: i0 is not ready"));
+                .isEqualTo(new CanaryJudge.Decision(Judgement.FAILED, "readiness: i0 is not ready"));
         assertThat(shop.seconds()).isLessThanOrEqualTo(80);
     }
 
@@ -164,7 +165,7 @@ final class BothJudgesTest {
     void readinessThatAllInstancesLoseForAMinute_isNotBlamedOnTheCanary() {
         var outage = of("", x -> x.isReady = x.time < 20 || x.time > 80);
 
-        assertThat(runStage(outage, Gauges.OF_THE_STARTER).result).isEqualTo(Result.CLEAR);
+        assertThat(runStage(outage, Gauges.OF_THE_STARTER).result).isEqualTo(Finding.CLEAR);
     }
 
     @ParameterizedTest
@@ -172,9 +173,9 @@ final class BothJudgesTest {
     void totalHangInTheFirstHour_isNamed_whereWorkInProgressIsReported(Gauges gauges) {
         Judged bake = runBake(HANG, gauges);
 
-        assertThat(bake.result).isEqualTo(gauges == Gauges.NONE ? Result.NOT_JUDGED : Result.HARM);
+        assertThat(bake.result).isEqualTo(gauges == Gauges.NONE ? Finding.NOT_JUDGED : Finding.HARM);
         if (gauges != Gauges.NONE) assertThat(bake.seconds).isLessThanOrEqualTo(140);
-        assertThat(runStage(HANG, gauges).result).isEqualTo(Result.HARM);
+        assertThat(runStage(HANG, gauges).result).isEqualTo(Finding.HARM);
     }
 
     @ParameterizedTest
@@ -184,9 +185,9 @@ final class BothJudgesTest {
         var leaves = ofRelease("", x -> x.flows.removeIf(each -> each.route().equals(ITEM)));
         boolean isKnown = gauges != Gauges.NONE;
 
-        assertThat(runBake(hangs, gauges).result).isEqualTo(isKnown ? Result.HARM : Result.NOT_JUDGED);
-        assertThat(runBake(leaves, gauges).result).isEqualTo(isKnown ? Result.CLEAR : Result.NOT_JUDGED);
-        assertThat(runStage(leaves, gauges).result).isEqualTo(isKnown ? Result.CLEAR : Result.HARM);
+        assertThat(runBake(hangs, gauges).result).isEqualTo(isKnown ? Finding.HARM : Finding.NOT_JUDGED);
+        assertThat(runBake(leaves, gauges).result).isEqualTo(isKnown ? Finding.CLEAR : Finding.NOT_JUDGED);
+        assertThat(runStage(leaves, gauges).result).isEqualTo(isKnown ? Finding.CLEAR : Finding.HARM);
     }
 
     @ParameterizedTest
@@ -195,10 +196,10 @@ final class BothJudgesTest {
         assertThat(runStage(CALLERS_MOVE, gauges).result)
                 .isEqualTo(
                         switch (gauges) {
-                            case OF_THE_STARTER -> Result.NOT_JUDGED;
-                            case OF_OPEN_TELEMETRY -> Result.CLEAR;
+                            case OF_THE_STARTER -> Finding.NOT_JUDGED;
+                            case OF_OPEN_TELEMETRY -> Finding.CLEAR;
                             // It may hang, so no other instance is risked.
-                            case NONE -> Result.HARM;
+                            case NONE -> Finding.HARM;
                         });
     }
 
@@ -241,10 +242,10 @@ final class BothJudgesTest {
     private static Judged runStage(RouteScenario scenario, Gauges gauges) {
         SimulatedShop shop = open(scenario, gauges);
         CanaryJudge.Decision decision = shop.runProtected();
-        Result result = switch (decision.result()) {
-            case PASSED -> Result.CLEAR;
-            case NOT_JUDGED -> Result.NOT_JUDGED;
-            default -> Result.HARM;
+        Finding result = switch (decision.result()) {
+            case PASSED -> Finding.CLEAR;
+            case NOT_JUDGED -> Finding.NOT_JUDGED;
+            default -> Finding.HARM;
         };
         return new Judged(result, decision.reason(), false, shop.seconds());
     }
@@ -265,10 +266,10 @@ final class BothJudgesTest {
             bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
             BakeVerdict verdict = bake.takeVerdicts().get(1L);
             if (verdict == null) continue;
-            Result result = switch (verdict.result()) {
-                case NO_HARM_SEEN -> Result.CLEAR;
-                case NOT_JUDGED, BAKING -> Result.NOT_JUDGED;
-                case WORSE -> Result.HARM;
+            Finding result = switch (verdict.result()) {
+                case NO_HARM_SEEN -> Finding.CLEAR;
+                case NOT_JUDGED, BAKING -> Finding.NOT_JUDGED;
+                case WORSE -> Finding.HARM;
             };
             boolean sure = bake.finding().filter(each -> each.harm().sure()).isPresent();
             return new Judged(result, verdict.detail(), sure, shop.seconds());

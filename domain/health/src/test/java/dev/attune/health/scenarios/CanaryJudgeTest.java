@@ -3,9 +3,9 @@ package dev.attune.health.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.health.canary.CanaryJudge.Decision;
-import dev.attune.health.canary.CanaryJudge.Result;
 import dev.attune.health.scenarios.SimulatedShop.Gauges;
 import dev.attune.health.scenarios.SimulatedShop.Size;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.signals.statistic.Moments;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ final class CanaryJudgeTest {
     /** @param isUndone whether the bake time undoes a write that was released */
     private record Ending(RouteScenario scenario, Decision decision, boolean isUndone, int seconds, int mostOut) {
         boolean isReleased() {
-            return decision.result() == Result.PASSED || decision.result() == Result.NOT_JUDGED;
+            return decision.result() == Judgement.PASSED || decision.result() == Judgement.NOT_JUDGED;
         }
     }
 
@@ -98,7 +98,7 @@ final class CanaryJudgeTest {
     void harmlessWriteOnABusyService_takes90Seconds() {
         SimulatedShop shop = shop(20, x -> {});
 
-        assertThat(shop.runProtected().result()).isEqualTo(Result.PASSED);
+        assertThat(shop.runProtected().result()).isEqualTo(Judgement.PASSED);
         assertThat(shop.seconds()).isEqualTo(90);
     }
 
@@ -109,7 +109,8 @@ final class CanaryJudgeTest {
                 .reportingEvery(reportSeconds));
 
         assertThat(write.run())
-                .matches(each -> each.result() == Result.FAILED && each.reason().contains("redirect"));
+                .matches(each ->
+                        each.result() == Judgement.FAILED && each.reason().contains("redirect"));
         assertThat(write.countTests()).isEqualTo(1);
     }
 
@@ -121,7 +122,7 @@ final class CanaryJudgeTest {
                 x -> x.when(x.hasRelease, () -> x.hang("GET /items/{id}")))) {
             var write = new SimulatedWrite(shop(20, harm));
 
-            assertThat(write.run().result()).isEqualTo(Result.FAILED);
+            assertThat(write.run().result()).isEqualTo(Judgement.FAILED);
             assertThat(write.countTests()).isEqualTo(2);
         }
     }
@@ -132,7 +133,7 @@ final class CanaryJudgeTest {
 
         assertThat(write.run())
                 .matches(each ->
-                        each.result() == Result.UNTESTED && each.reason().contains("5xx"));
+                        each.result() == Judgement.UNTESTED && each.reason().contains("5xx"));
         assertThat(write.countTests()).isEqualTo(1);
     }
 
@@ -140,7 +141,7 @@ final class CanaryJudgeTest {
     void harmThatBeganBeforeTheFirstLook_isNoEarlierIncident() {
         SimulatedShop shop = shop(20, x -> x.when(x.hasRelease, () -> x.answer(ALL, 500, 0.4)));
 
-        assertThat(new SimulatedWrite(shop).run(40).result()).isEqualTo(Result.FAILED);
+        assertThat(new SimulatedWrite(shop).run(40).result()).isEqualTo(Judgement.FAILED);
     }
 
     @Test
@@ -150,7 +151,7 @@ final class CanaryJudgeTest {
             x.when(x.hasRelease, () -> x.answer(ALL, 500, 0.4));
         });
 
-        assertThat(shop.runProtected().result()).isEqualTo(Result.FAILED);
+        assertThat(shop.runProtected().result()).isEqualTo(Judgement.FAILED);
         assertThat(shop.seconds()).isLessThanOrEqualTo(140);
     }
 
@@ -161,7 +162,7 @@ final class CanaryJudgeTest {
             x.when(x.hasRelease, () -> x.answer(ALL, 500, 1));
         }));
 
-        assertThat(write.run().result()).isEqualTo(Result.FAILED);
+        assertThat(write.run().result()).isEqualTo(Judgement.FAILED);
         assertThat(write.countTests()).isEqualTo(1);
     }
 
@@ -172,7 +173,7 @@ final class CanaryJudgeTest {
             x.when(x.hasRelease, () -> x.answer(ALL, 500, 1));
         }));
 
-        assertThat(write.run().result()).isEqualTo(Result.FAILED);
+        assertThat(write.run().result()).isEqualTo(Judgement.FAILED);
         assertThat(write.countTests()).isEqualTo(2);
     }
 
@@ -181,7 +182,7 @@ final class CanaryJudgeTest {
         var write = new SimulatedWrite(shop(
                 1, x -> x.when(x.instance == 0 && x.time > -30 && x.time < 0, () -> x.answer(ALL, 500, 1))));
 
-        assertThat(write.run().result()).isIn(Result.PASSED, Result.NOT_JUDGED);
+        assertThat(write.run().result()).isIn(Judgement.PASSED, Judgement.NOT_JUDGED);
         assertThat(write.countTests()).isEqualTo(1);
     }
 
@@ -189,7 +190,7 @@ final class CanaryJudgeTest {
     void clearHarmOnAFewRequests_fails() {
         SimulatedShop shop = shop(0.15, x -> x.when(x.hasRelease, () -> x.answer(ALL, 500, 1)));
 
-        assertThat(shop.runProtected().result()).isEqualTo(Result.FAILED);
+        assertThat(shop.runProtected().result()).isEqualTo(Judgement.FAILED);
     }
 
     @Test
@@ -198,7 +199,7 @@ final class CanaryJudgeTest {
 
         assertThat(shop.runProtected())
                 .matches(each ->
-                        each.result() == Result.NOT_JUDGED && each.reason().contains("too few requests"));
+                        each.result() == Judgement.NOT_JUDGED && each.reason().contains("too few requests"));
         assertThat(shop.seconds()).isZero();
     }
 
@@ -242,16 +243,16 @@ final class CanaryJudgeTest {
 
     private static void printRow(String name, List<Ending> endings) {
         double[] seconds = endings.stream().mapToDouble(Ending::seconds).toArray();
-        Function<Result, Long> count = result -> count(endings, each -> each.decision.result() == result);
+        Function<Judgement, Long> count = result -> count(endings, each -> each.decision.result() == result);
         System.out.printf(
                 Locale.ROOT,
                 "| %s | %d | %d | %d | %d | %d | %.0f, %.0f |%n",
                 name,
-                count.apply(Result.PASSED),
-                count.apply(Result.NOT_JUDGED),
+                count.apply(Judgement.PASSED),
+                count.apply(Judgement.NOT_JUDGED),
                 count(endings, Ending::isUndone),
-                count.apply(Result.FAILED),
-                count.apply(Result.UNTESTED),
+                count.apply(Judgement.FAILED),
+                count.apply(Judgement.UNTESTED),
                 Moments.median(seconds),
                 Moments.quantile(seconds, 0.95));
     }

@@ -17,6 +17,7 @@ import dev.attune.health.work.Conventions;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.TrafficRecorder;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.model.signal.Measurement;
 import dev.attune.signals.series.ComparisonSide;
 import dev.attune.signals.series.ConnectedInstances;
@@ -121,7 +122,7 @@ final class SimulatedWorker {
                     review,
                     log,
                     new CanaryJudge.Stage(canaries, changedStep, true, now >= STEP * CanaryRule.DEADLINE_STEPS, false));
-            if (decision.result() != CanaryJudge.Result.WAITING) return decision;
+            if (decision.result() != Judgement.WAITING) return decision;
             advance();
         }
     }

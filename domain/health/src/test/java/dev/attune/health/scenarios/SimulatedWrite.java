@@ -4,9 +4,9 @@ import dev.attune.health.bake.Bake;
 import dev.attune.health.canary.CanaryCandidates;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.CanaryJudge.Decision;
-import dev.attune.health.canary.CanaryJudge.Result;
 import dev.attune.health.canary.CanaryRule;
 import dev.attune.health.work.TrafficLog;
+import dev.attune.model.rollout.Judgement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,12 +43,12 @@ final class SimulatedWrite {
         bake = new Bake(log, first, null);
         bake.begin(log, 1, first, true);
         Decision decision = test(first, delaySeconds);
-        while (decision.result() == Result.IDLE || (decision.result() == Result.DOUBT && failures == 1)) {
+        while (decision.result() == Judgement.IDLE || (decision.result() == Judgement.DOUBT && failures == 1)) {
             decision = awaitRecovery();
-            if (decision.result() == Result.WELL) decision = test(log.step(), 0);
+            if (decision.result() == Judgement.WELL) decision = test(log.step(), 0);
         }
-        if (decision.result() != Result.PASSED && decision.result() != Result.NOT_JUDGED) shop.giveTo(Set.of());
-        return decision.result() == Result.DOUBT ? new Decision(Result.FAILED, decision.reason()) : decision;
+        if (decision.result() != Judgement.PASSED && decision.result() != Judgement.NOT_JUDGED) shop.giveTo(Set.of());
+        return decision.result() == Judgement.DOUBT ? new Decision(Judgement.FAILED, decision.reason()) : decision;
     }
 
     private Decision test(long changedStep, int delaySeconds) {
@@ -64,16 +64,16 @@ final class SimulatedWrite {
         int[] absentSteps = {0};
         Decision decision = await(() -> {
             absentSteps[0] = shop.isUp(canary) ? 0 : absentSteps[0] + 1;
-            if (absentSteps[0] >= LOST_STEPS) return new Decision(Result.DOUBT, "it was disconnected");
+            if (absentSteps[0] >= LOST_STEPS) return new Decision(Judgement.DOUBT, "it was disconnected");
             boolean isOverdue = log.step() - changedStep >= CanaryRule.DEADLINE_STEPS;
             var stage = new CanaryJudge.Stage(
                     Set.of(canary), changedStep, true, isOverdue, replacements < REPLACEMENTS_MAX);
             Decision found = judge.decide(shop.review(), log, stage);
-            boolean releases = found.result() == Result.PASSED || found.result() == Result.NOT_JUDGED;
-            return releases && absentSteps[0] > 0 ? new Decision(Result.WAITING, "") : found;
+            boolean releases = found.result() == Judgement.PASSED || found.result() == Judgement.NOT_JUDGED;
+            return releases && absentSteps[0] > 0 ? new Decision(Judgement.WAITING, "") : found;
         });
-        if (decision.result() == Result.IDLE) replacements++;
-        if (decision.result() == Result.DOUBT) failures++;
+        if (decision.result() == Judgement.IDLE) replacements++;
+        if (decision.result() == Judgement.DOUBT) failures++;
         return decision;
     }
 
@@ -84,13 +84,13 @@ final class SimulatedWrite {
             Decision found = judge.awaitRecovery(
                     log, withdrawnStep, tested.stream().filter(shop::isUp).toList());
             boolean isMissing = IntStream.range(0, shop.countInstances()).anyMatch(i -> !shop.isUp("i" + i));
-            return found.result() == Result.WELL && isMissing ? new Decision(Result.WAITING, "") : found;
+            return found.result() == Judgement.WELL && isMissing ? new Decision(Judgement.WAITING, "") : found;
         });
     }
 
     private Decision await(Supplier<Decision> check) {
         Decision decision = check.get();
-        for (; decision.result() == Result.WAITING; decision = check.get()) advance();
+        for (; decision.result() == Judgement.WAITING; decision = check.get()) advance();
         return decision;
     }
 

@@ -9,6 +9,7 @@ import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.Visibility;
 import dev.attune.health.scenarios.WorkerLoad.Event;
 import dev.attune.health.scenarios.WorkerLoad.Library;
+import dev.attune.model.rollout.Judgement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +47,9 @@ final class WorkerScenariosTest {
             CanaryJudge.Decision stage = start(load, seed).runProtected(load.findConsumer(), false);
             SimulatedWorker unprotected = start(drawLoad(seed), seed);
             BakeVerdict baked = unprotected.runBake(unprotected.release(false));
-            if (stage.result() == CanaryJudge.Result.DOUBT) alarms.add(seed + ", " + load + ": " + stage);
+            if (stage.result() == Judgement.DOUBT) alarms.add(seed + ", " + load + ": " + stage);
             else if (baked.result() == BakeVerdict.Result.WORSE) alarms.add(seed + ", " + load + ": " + baked);
-            else if (stage.result() != CanaryJudge.Result.PASSED || baked.result() != BakeVerdict.Result.NO_HARM_SEEN)
+            else if (stage.result() != Judgement.PASSED || baked.result() != BakeVerdict.Result.NO_HARM_SEEN)
                 unjudged++;
         }
         System.out.println(
@@ -64,7 +65,7 @@ final class WorkerScenariosTest {
             WorkerLoad load = drawLoad(seed).keepBusy();
             SimulatedWorker worker = start(load, seed);
             CanaryJudge.Decision stage = worker.runProtected(load.findConsumer(), true);
-            if (stage.result() != CanaryJudge.Result.DOUBT || worker.seconds() > 120)
+            if (stage.result() != Judgement.DOUBT || worker.seconds() > 120)
                 misses.add(seed + ", " + load + ": " + stage + " after " + worker.seconds() + " s\n");
         }
         assertThat(misses).isEmpty();
@@ -209,7 +210,7 @@ final class WorkerScenariosTest {
         for (int seed = 1; seed < RUNS; seed += 2) {
             WorkerLoad load = drawConsumers(seed).poisonAt(seed % 30);
             CanaryJudge.Decision stage = start(load, seed).runProtected(0, false);
-            if (stage.result() != CanaryJudge.Result.PASSED) alarms.add(load + ": " + stage + "\n");
+            if (stage.result() != Judgement.PASSED) alarms.add(load + ": " + stage + "\n");
         }
         assertThat(alarms).hasSizeLessThanOrEqualTo(RUNS / 100);
     }
@@ -222,8 +223,7 @@ final class WorkerScenariosTest {
         for (int seed = 0; seed < RUNS; seed++) {
             boolean areRetried = seed / 2 % 2 == 0;
             WorkerLoad load = drawConsumers(seed).failOnly(0.4, areRetried);
-            if (start(load, seed).runProtected(load.findConsumer(), true).result() == CanaryJudge.Result.DOUBT)
-                stopped++;
+            if (start(load, seed).runProtected(load.findConsumer(), true).result() == Judgement.DOUBT) stopped++;
             SimulatedWorker worker = start(drawConsumers(seed).failOnly(0.4, areRetried), seed);
             Bake bake = worker.release(true);
             BakeVerdict baked = worker.runBake(bake);
@@ -369,7 +369,7 @@ final class WorkerScenariosTest {
         assertThat(withListeners.runProtected(2, false)).isEqualTo(without.runProtected(2, false));
         assertThat(withListeners.seconds()).isEqualTo(without.seconds());
         assertThat(startConsumers(false, HISTORY).runProtected(2, false).result())
-                .isNotEqualTo(CanaryJudge.Result.PASSED);
+                .isNotEqualTo(Judgement.PASSED);
     }
 
     @Test
@@ -379,11 +379,11 @@ final class WorkerScenariosTest {
         worker.log().noteLog();
         assertThat(Visibility.of(worker.log())).isEqualTo(Visibility.CANARY);
 
-        assertThat(worker.runProtected(0, false).result()).isEqualTo(CanaryJudge.Result.PASSED);
+        assertThat(worker.runProtected(0, false).result()).isEqualTo(Judgement.PASSED);
         assertThat(worker.seconds()).isEqualTo(90);
 
         worker.logNewError();
-        assertThat(worker.runProtected(0, false).result()).isEqualTo(CanaryJudge.Result.DOUBT);
+        assertThat(worker.runProtected(0, false).result()).isEqualTo(Judgement.DOUBT);
     }
 
     @Test
@@ -395,7 +395,7 @@ final class WorkerScenariosTest {
         assertThat(new SimulatedWorker(2, job, false, HISTORY)
                         .runProtected(0, false)
                         .result())
-                .isEqualTo(CanaryJudge.Result.PASSED);
+                .isEqualTo(Judgement.PASSED);
     }
 
     @Test

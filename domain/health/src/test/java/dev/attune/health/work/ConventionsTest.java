@@ -10,6 +10,7 @@ import dev.attune.health.guards.StageAnalysis;
 import dev.attune.health.guards.StageReadings;
 import dev.attune.health.verdict.StageEvaluator;
 import dev.attune.health.verdict.StageEvidence;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.signals.series.ComparisonSide;
 import dev.attune.signals.series.ConnectedInstances;
 import dev.attune.signals.series.Disturbances;
@@ -61,7 +62,7 @@ final class ConventionsTest {
                 good.andThen(id -> send(metric, id, Map.of(status, "200", route, "/pay"), 20, unit * 0.02));
         Consumer<String> bad = good.andThen(id -> send(metric, id, Map.of(status, "500", route, "/pay"), 20, 0));
 
-        assertThat(runStage(usual, bad).result()).isEqualTo(CanaryJudge.Result.DOUBT);
+        assertThat(runStage(usual, bad).result()).isEqualTo(Judgement.DOUBT);
         assertThat(runBake(usual, bad)).isEqualTo("WORSE: 100% of 480 requests to /pay got 5xx responses (before: 0%)");
     }
 
@@ -80,7 +81,7 @@ final class ConventionsTest {
     void metricWithoutAStatus_isNotJudged() {
         Consumer<String> any = id -> send("http_request_duration_seconds", id, Map.of("handler", "/cart"), 100, 0.02);
 
-        assertThat(runStage(any, any).result()).isEqualTo(CanaryJudge.Result.NOT_JUDGED);
+        assertThat(runStage(any, any).result()).isEqualTo(Judgement.NOT_JUDGED);
         assertThat(runBake(any, any)).startsWith("NOT_JUDGED: the metric of the requests has no HTTP status");
     }
 
@@ -95,7 +96,7 @@ final class ConventionsTest {
                 id -> send("calls_seconds", id, Map.of("status", "UNAVAILABLE", "operation", "Pay"), 100, 0.02);
         Consumer<String> slow = id -> send("calls_seconds", id, Map.of("status", "OK", "operation", "Pay"), 100, 2);
 
-        assertThat(runStage(usual, bad).result()).isEqualTo(CanaryJudge.Result.NOT_JUDGED);
+        assertThat(runStage(usual, bad).result()).isEqualTo(Judgement.NOT_JUDGED);
         assertThat(runBake(usual, bad)).startsWith("NOT_JUDGED: the metric of the requests has no HTTP status");
         assertThat(runBake(usual, slow)).startsWith("WORSE");
     }
@@ -155,7 +156,7 @@ final class ConventionsTest {
                             CanaryCondition.UNKNOWN);
             var decision =
                     judge.decide(review, log, new CanaryJudge.Stage(Set.of("i0"), first, true, steps >= 18, false));
-            if (decision.result() != CanaryJudge.Result.WAITING) return decision;
+            if (decision.result() != Judgement.WAITING) return decision;
             passStep(changed, usual);
         }
     }

@@ -1,6 +1,7 @@
 package dev.attune.rollout.coordinate;
 
 import dev.attune.model.rollout.ClientSentences;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
@@ -14,7 +15,6 @@ import dev.attune.rollout.record.StepCause;
 import dev.attune.rollout.record.Target;
 import dev.attune.rollout.record.TargetCause;
 import dev.attune.rollout.record.TargetPlacement;
-import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,17 +63,17 @@ final class CanaryTests {
     Optional<Transition> endTest() {
         // Only a rollback restarts an instance with the previous value, and a refusal is no doubt.
         if (rollout.hasRestarts() || findTarget(CanaryTests::hasRefused).isPresent()) return Optional.empty();
-        Optional<String> failure = findVerdict(VerdictCause.DOUBT).or(this::findLoss);
+        Optional<String> failure = findVerdict(Judgement.DOUBT).or(this::findLoss);
         if (failure.isEmpty())
-            return findVerdict(VerdictCause.UNTESTED)
+            return findVerdict(Judgement.UNTESTED)
                     .map(this::giveUp)
-                    .or(() -> findVerdict(VerdictCause.IDLE)
+                    .or(() -> findVerdict(Judgement.IDLE)
                             .map(why -> withdraw(rollout, StepCause.CANARY_IDLE.encode() + why)));
         if (record.isSecondTest())
             return Optional.of(Moves.back(
                     rollout,
-                    findVerdict(VerdictCause.DOUBT).isPresent() ? StopCause.GUARD : StopCause.FAILURE,
-                    "in its second test too, " + VerdictCause.DOUBT.encode(failure.get()),
+                    findVerdict(Judgement.DOUBT).isPresent() ? StopCause.GUARD : StopCause.FAILURE,
+                    "in its second test too, " + VerdictRecord.describe(Judgement.DOUBT, failure.get()),
                     input.nowMillis()));
         Stage stage = plan.stages().get(0);
         RolloutRecord twice = record.withPlan(record.plan().withStrategy(plan.startingWith(stage)));
@@ -100,11 +100,10 @@ final class CanaryTests {
                 .findFirst();
     }
 
-    /** Returns the detail of the present verdict if it has this cause. */
-    private Optional<String> findVerdict(VerdictCause cause) {
+    /** Returns the detail of the present verdict if it has this judgement. */
+    private Optional<String> findVerdict(Judgement judgement) {
         return Optional.ofNullable(input.verdict())
-                .filter(each -> each.step() == record.step() && Double.isFinite(each.score()))
-                .filter(each -> each.cause() == cause)
+                .filter(each -> each.at(record.step()) == judgement)
                 .map(VerdictRecord::detail);
     }
 
@@ -158,12 +157,12 @@ final class CanaryTests {
         // The guards give up first, unless they are missing.
         boolean isOverdue =
                 input.elapsedMillis() >= 2 * (plan.stages().get(stage).minimumMillis() + plan.verdictMillis());
-        Optional<String> obstacle = findVerdict(VerdictCause.UNTESTED)
+        Optional<String> obstacle = findVerdict(Judgement.UNTESTED)
                 .or(() -> Optional.of("its guards gave no verdict in time").filter(any -> isOverdue));
         if (obstacle.isPresent())
             return Optional.of(giveUp(record.reason() + "; then "
                     + missing.map(each -> each + " did not come back, and ").orElse("") + obstacle.get()));
-        if (missing.isPresent() || !findVerdict(VerdictCause.WELL).equals(Optional.of(rollout.describeFleet())))
+        if (missing.isPresent() || !findVerdict(Judgement.WELL).equals(Optional.of(rollout.describeFleet())))
             return Optional.empty();
         return canaries.dropAbsent()
                 .or(() -> canaries.chooseCanaries(stage))

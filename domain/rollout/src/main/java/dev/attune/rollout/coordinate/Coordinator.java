@@ -238,7 +238,7 @@ public final class Coordinator {
                     around.nowMillis()));
         if (record.phase() == Phase.STAGE
                 && verdict != null
-                && verdict.at(record.step()) == VerdictRecord.Judgement.FAILED)
+                && verdict.at(record.step()).fails())
             return Optional.of(
                     Moves.back(rollout, StopCause.GUARD, describeFailedVerdict(record, verdict), around.nowMillis()));
         return Optional.empty();

@@ -1,5 +1,6 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.InstanceProgress;
 import dev.attune.rollout.record.InstanceRef;
@@ -11,7 +12,6 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
 import dev.attune.rollout.record.TargetCause;
 import dev.attune.rollout.record.TargetPlacement;
-import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.rollout.rules.FleetRules;
 import java.util.ArrayList;
@@ -106,7 +106,7 @@ final class NonVoters {
     /** A canary that is gone has no work, but must not be replaced as if it were only idle. */
     private boolean isCanaryIdle() {
         VerdictRecord verdict = input.verdict();
-        return verdict != null && verdict.step() == record.step() && verdict.cause() == VerdictCause.IDLE;
+        return verdict != null && verdict.at(record.step()) == Judgement.IDLE;
     }
 
     private InstanceProgress drop(InstanceRef instance, InstanceProgress progress, String reason) {

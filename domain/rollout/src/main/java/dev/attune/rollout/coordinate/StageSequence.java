@@ -1,5 +1,6 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
@@ -9,7 +10,6 @@ import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.StepCause;
 import dev.attune.rollout.record.Target;
-import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.rollout.rules.FleetRules;
 import dev.attune.rollout.rules.RolloutReasons;
@@ -71,10 +71,10 @@ final class StageSequence {
         Optional<String> untested = stage.judged() ? findUntested() : Optional.empty();
         if (untested.isPresent()) return untested.map(this::leaveUndecided);
         VerdictRecord verdict = input.verdict();
-        if (verdict != null && verdict.at(record.step()) == VerdictRecord.Judgement.DOUBTFUL)
+        if (verdict != null && verdict.at(record.step()) == Judgement.DOUBTFUL)
             return Optional.of(leaveUndecided("the guards cannot decide: " + verdict.reason()));
         if (input.elapsedMillis() < stage.minimumMillis() || isCanaryAway()) return Optional.empty();
-        boolean passed = verdict != null && verdict.at(record.step()) == VerdictRecord.Judgement.PASSED;
+        boolean passed = verdict != null && verdict.at(record.step()).passes();
         if (!passed && awaitsProtection(stage)) return Optional.empty();
         if (!stage.judged() || passed) return Optional.of(enterNext(describeUnjudged(passed)));
         if (!overdue) return Optional.empty();
@@ -91,8 +91,9 @@ final class StageSequence {
         if (verdict == null
                 || verdict.step() != record.step()
                 || !plan.mayBeProtected(record.at().stage())) return "";
-        if (!passed) return VerdictCause.UNJUDGED.encode("the release: its guards gave no verdict in time");
-        return verdict.cause() == VerdictCause.UNJUDGED ? verdict.reason() : "";
+        if (!passed)
+            return VerdictRecord.describe(Judgement.NOT_JUDGED, "the release: its guards gave no verdict in time");
+        return verdict.judgement() == Judgement.NOT_JUDGED ? verdict.reason() : "";
     }
 
     /** The guards of a protected first stage decide after twice its duration at the latest. A stage without guards has no verdict. */
@@ -108,8 +109,8 @@ final class StageSequence {
     private Optional<Transition> endForWrite(boolean overdue) {
         if (isCanaryAway()) return Optional.empty();
         VerdictRecord verdict = input.verdict();
-        if (verdict != null && verdict.at(record.step()) == VerdictRecord.Judgement.PASSED)
-            return Optional.of(enterNext(verdict.cause() == VerdictCause.UNJUDGED ? verdict.reason() : ""));
+        if (verdict != null && verdict.at(record.step()).passes())
+            return Optional.of(enterNext(verdict.judgement() == Judgement.NOT_JUDGED ? verdict.reason() : ""));
         return overdue ? Optional.of(leaveUndecided("its guards gave no verdict in time")) : Optional.empty();
     }
 
@@ -126,7 +127,7 @@ final class StageSequence {
             case PROCEED ->
                 record.isSecondTest()
                         ? Moves.back(rollout, StopCause.GUARD, StepCause.UNTESTED.encode() + why, input.nowMillis())
-                        : enterNext(VerdictCause.UNJUDGED.encode("the release: " + why));
+                        : enterNext(VerdictRecord.describe(Judgement.NOT_JUDGED, "the release: " + why));
         };
     }
 

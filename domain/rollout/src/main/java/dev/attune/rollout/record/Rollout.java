@@ -60,7 +60,7 @@ public record Rollout(RolloutRecord record, long recordRevision, SortedMap<Insta
                 .anyMatch(each -> each.mayRunRelease() || each.state() == InstanceState.RESTART_PENDING);
     }
 
-    /** Returns the detail of a verdict {@link VerdictCause#WELL}. It changes when an instance joins, which the guards must then see too. */
+    /** Returns the detail of a verdict {@code WELL}. It changes when an instance joins, which the guards must then see too. */
     public String describeFleet() {
         return ": " + listRemaining().size() + " connected";
     }

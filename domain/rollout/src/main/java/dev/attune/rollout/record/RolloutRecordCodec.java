@@ -127,7 +127,7 @@ public final class RolloutRecordCodec {
         return new Encoder(32)
                 .byteValue(FORM)
                 .varint(verdict.step())
-                .varint(verdict.judgement().ordinal())
+                .varint(VerdictRecord.RESULTS.indexOf(verdict.result()))
                 .fixed64(Double.doubleToLongBits(verdict.score()))
                 .text(verdict.reason())
                 .toBytes();
@@ -137,9 +137,9 @@ public final class RolloutRecordCodec {
         return decodeFully(
                 stored,
                 FORM,
-                (form, in) -> new VerdictRecord(
+                (form, in) -> VerdictRecord.read(
                         in.varint(),
-                        in.enumValue(VerdictRecord.Judgement.values()),
+                        VerdictRecord.RESULTS.get(in.varint(VerdictRecord.RESULTS.size() - 1)),
                         Double.longBitsToDouble(in.fixed64()),
                         in.text()));
     }

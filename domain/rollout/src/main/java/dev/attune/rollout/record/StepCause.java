@@ -1,5 +1,7 @@
 package dev.attune.rollout.record;
 
+import dev.attune.model.rollout.Judgement;
+
 /** Why a rollout is at its present step. Wire-stable, and stored like a {@link TargetCause}. */
 public enum StepCause {
     /** An operator has paused the rollout, and not the server. */
@@ -15,7 +17,7 @@ public enum StepCause {
     /** A protected write is rolled back without evidence against it. */
     UNTESTED("it could not be tested: "),
     /** A protected write has passed a stage that proves little. */
-    NOT_JUDGED(VerdictCause.UNJUDGED.encode("")),
+    NOT_JUDGED(VerdictRecord.describe(Judgement.NOT_JUDGED, "")),
     /** No decision depends on the reason. */
     OTHER("");
 

@@ -13,9 +13,12 @@ public final class StoredReasons {
     /** The reason of an instance that has lost its connection during a write. */
     public static final String DISCONNECTED = "disconnected";
 
+    /** Starts the reason of a verdict for which the guards did not run to their end. */
+    public static final String UNEVALUATED = "the guards could not be evaluated: ";
+
     private static final List<StepCause> STEP_CAUSES = List.of(StepCause.values());
     private static final List<TargetCause> TARGET_CAUSES = List.of(TargetCause.values());
-    private static final List<VerdictCause> VERDICT_CAUSES = List.of(VerdictCause.values());
+
     private static final Pattern ADVICE = Pattern.compile(
             "\\. (?:If the effect is intended|To test it again), run: (attune repeat \\S+ --\\w+ \\d+(?: --intended)?)$");
     private static final Pattern STOP_OF_STAGE = Pattern.compile("from rollout \\d+, \"it was stopped on the canary ");
@@ -60,13 +63,9 @@ public final class StoredReasons {
         return find(TARGET_CAUSES, TargetCause::encode, reason);
     }
 
-    /** Returns the cause of a verdict, or of its evidence. */
-    public static VerdictCause readVerdictCause(String reason) {
-        return find(VERDICT_CAUSES, each -> each.encode(""), reason);
-    }
-
-    static String readVerdictDetail(String reason) {
-        return reason.substring(readVerdictCause(reason).encode("").length());
+    /** Reads the reason of a verdict, or of its evidence. */
+    public static boolean isUnevaluated(String reason) {
+        return reason.startsWith(UNEVALUATED);
     }
 
     private static <T> T find(List<T> causes, Function<T, String> start, String reason) {

@@ -3,6 +3,7 @@ package dev.attune.rollout.coordinate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.model.rollout.Answer;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.Samples;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
@@ -10,9 +11,7 @@ import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.StepCause;
 import dev.attune.rollout.record.TargetCause;
-import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord;
-import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.rollout.rules.Departure;
 import java.util.List;
 import java.util.Set;
@@ -82,11 +81,11 @@ final class CanaryTestsTest {
     void doubt_withdrawsTheValue_untilAnotherInstanceCanBeTested() {
         int first = applyCanary();
 
-        say(VerdictCause.DOUBT);
+        say(Judgement.DOUBT);
         assertThat(scene.pointers).allMatch(each -> each.cohort().isEmpty());
         assertThat(scene.elapsed(OVERDUE_MILLIS).record().isWithdrawn()).isTrue();
 
-        say(VerdictCause.WELL);
+        say(Judgement.WELL);
         assertThat(applyCanary()).isNotEqualTo(first);
         assertThat(scene.judged(Judgement.PASSED)
                         .all(InstanceState.APPLIED)
@@ -99,7 +98,7 @@ final class CanaryTestsTest {
     void secondFailure_stopsTheWrite() {
         beginSecondTest();
 
-        say(VerdictCause.DOUBT);
+        say(Judgement.DOUBT);
 
         assertThat(scene.record().phase()).isEqualTo(Phase.ROLLING_BACK);
         assertThat(scene.cause).isEqualTo(StopCause.GUARD);
@@ -124,8 +123,8 @@ final class CanaryTestsTest {
     void idleCanary_isReplaced_andCostsNoTest() {
         int first = applyCanary();
 
-        say(VerdictCause.IDLE);
-        say(VerdictCause.WELL);
+        say(Judgement.IDLE);
+        say(Judgement.WELL);
 
         assertThat(applyCanary()).isNotEqualTo(first);
         assertThat(scene.record().isSecondTest()).isFalse();
@@ -136,11 +135,11 @@ final class CanaryTestsTest {
         int first = applyCanary();
         scene.absent(first, 50);
 
-        say(VerdictCause.WELL);
+        say(Judgement.WELL);
         assertThat(scene.canaries()).isEmpty();
 
         scene.returned(first);
-        say(VerdictCause.WELL);
+        say(Judgement.WELL);
         assertThat(scene.canaries()).hasSize(1).doesNotContain(first);
     }
 
@@ -148,13 +147,13 @@ final class CanaryTestsTest {
     void canaryThatHasEndedItself_holdsTheSecondTest_untilItIsReplaced() {
         scene.depart(Samples.instance(applyCanary()), Departure.ENDED_ITSELF);
 
-        say(VerdictCause.WELL);
+        say(Judgement.WELL);
         assertThat(scene.canaries()).isEmpty();
 
         assertThat(scene.connect(9).canaries())
                 .as("before the guards have seen the new instance")
                 .isEmpty();
-        say(VerdictCause.WELL);
+        say(Judgement.WELL);
         assertThat(scene.canaries()).hasSize(1);
     }
 
@@ -163,7 +162,7 @@ final class CanaryTestsTest {
         int first = applyCanary();
         scene.answer(first, InstanceState.FAILED, Answer.RESTARTED_UNASKED);
 
-        say(VerdictCause.WELL);
+        say(Judgement.WELL);
 
         assertThat(applyCanary()).isNotEqualTo(first);
     }
@@ -187,8 +186,8 @@ final class CanaryTestsTest {
 
     private void beginSecondTest() {
         applyCanary();
-        say(VerdictCause.DOUBT);
-        say(VerdictCause.WELL);
+        say(Judgement.DOUBT);
+        say(Judgement.WELL);
         applyCanary();
     }
 
@@ -199,12 +198,8 @@ final class CanaryTestsTest {
         return canary;
     }
 
-    private void say(VerdictCause cause) {
-        Judgement judgement = cause == VerdictCause.DOUBT ? Judgement.FAILED : Judgement.UNDECIDED;
+    private void say(Judgement judgement) {
         scene.verdict(new VerdictRecord(
-                scene.record().step(),
-                judgement,
-                0,
-                cause.encode(scene.rollout().describeFleet())));
+                scene.record().step(), judgement, 0, scene.rollout().describeFleet()));
     }
 }

@@ -7,6 +7,7 @@ import static dev.attune.rollout.record.InstanceState.REJECTED;
 import static dev.attune.rollout.record.InstanceState.RESTART_PENDING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.model.rollout.Judgement;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.Samples;
 import dev.attune.rollout.plan.Quorum;
@@ -17,7 +18,6 @@ import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.rollout.record.StoredReasons;
-import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.rollout.rules.Departure;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -128,7 +128,7 @@ final class MovingFleetTest {
 
         scene.answer(canary, APPLIED)
                 .elapsed(STAGE_MILLIS)
-                .judged(VerdictRecord.Judgement.PASSED)
+                .judged(Judgement.PASSED)
                 .all(APPLIED);
 
         assertThat(scene.record().phase()).isEqualTo(Phase.COMMITTED);
@@ -153,7 +153,7 @@ final class MovingFleetTest {
 
     @Test
     void guardedStageWithoutInstances_waits_evenIfAVerdictPassesIt() {
-        Scene scene = staged(true, 0).elapsed(STAGE_MILLIS).judged(VerdictRecord.Judgement.PASSED);
+        Scene scene = staged(true, 0).elapsed(STAGE_MILLIS).judged(Judgement.PASSED);
         assertThat(scene.record().reason()).isEqualTo("the stage waits for an instance to connect");
 
         assertThat(scene.connect(0).canaries()).containsExactly(0);

@@ -2,6 +2,7 @@ package dev.attune.rollout.coordinate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.Samples;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
@@ -9,9 +10,7 @@ import dev.attune.rollout.plan.Strategy.Progressive.Undecided;
 import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.StepCause;
-import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord;
-import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.rollout.rules.FleetTally;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +37,11 @@ final class NonVotersTest {
     void harmfulWrite_isRolledBack_withoutWaitingForResponses() {
         Scene scene = start(Undecided.PROCEED);
         int first = findCanary(scene);
-        say(scene, VerdictCause.DOUBT);
-        say(scene, VerdictCause.WELL);
+        say(scene, Judgement.DOUBT);
+        say(scene, Judgement.WELL);
         assertThat(findCanary(scene)).isNotEqualTo(first);
 
-        say(scene, VerdictCause.DOUBT);
+        say(scene, Judgement.DOUBT);
 
         assertThat(scene.record().phase()).isEqualTo(Phase.ROLLED_BACK);
         assertThat(scene.states()).containsOnlyKeys(InstanceState.REVERTED);
@@ -53,11 +52,11 @@ final class NonVotersTest {
         Scene scene = start(Undecided.PROCEED);
         scene.disconnect(findCanary(scene), GONE_MILLIS);
         assertThat(scene.record().cause()).isEqualTo(StepCause.TEST_FAILED);
-        say(scene, VerdictCause.WELL);
+        say(scene, Judgement.WELL);
         assertThat(scene.canaries()).isEmpty();
 
         scene.connect(FLEET);
-        say(scene, VerdictCause.WELL);
+        say(scene, Judgement.WELL);
 
         assertThat(scene.record().isSecondTest()).isTrue();
         assertThat(scene.judged(Judgement.PASSED).record().phase()).isEqualTo(Phase.COMMITTED);
@@ -68,7 +67,7 @@ final class NonVotersTest {
         Scene scene = start(Undecided.PROCEED);
         int first = findCanary(scene);
         scene.disconnect(first, GONE_MILLIS).connect(first);
-        say(scene, VerdictCause.WELL);
+        say(scene, Judgement.WELL);
 
         scene.disconnect(findCanary(scene), GONE_MILLIS);
 
@@ -81,7 +80,7 @@ final class NonVotersTest {
         int canary = findCanary(scene);
         assertThat(scene.absent(canary, 1).returned(canary).canaries()).containsExactly(canary);
 
-        say(scene.disconnect(canary, 1), VerdictCause.IDLE);
+        say(scene.disconnect(canary, 1), Judgement.IDLE);
 
         assertThat(scene.record().cause()).isEqualTo(StepCause.TEST_FAILED);
     }
@@ -147,12 +146,11 @@ final class NonVotersTest {
         return scene.canaries().get(0);
     }
 
-    private static void say(Scene scene, VerdictCause cause) {
-        Judgement judgement = cause == VerdictCause.DOUBT ? Judgement.FAILED : Judgement.UNDECIDED;
+    private static void say(Scene scene, Judgement judgement) {
         scene.verdict(new VerdictRecord(
                 scene.record().step(),
                 judgement,
                 0,
-                cause.encode(cause == VerdictCause.WELL ? scene.rollout().describeFleet() : "")));
+                judgement == Judgement.WELL ? scene.rollout().describeFleet() : ""));
     }
 }

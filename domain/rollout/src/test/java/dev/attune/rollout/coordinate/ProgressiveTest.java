@@ -2,6 +2,7 @@ package dev.attune.rollout.coordinate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.Samples;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceRef;
@@ -53,7 +54,7 @@ final class ProgressiveTest {
         assertThat(cohort(scene)).hasSize(5).containsAll(first);
         assertThat(scene.pointers.get(1).cohort()).isEqualTo(cohort(scene));
 
-        cohortSays(scene, InstanceState.APPLIED).elapsed(70).judged(VerdictRecord.Judgement.PASSED);
+        cohortSays(scene, InstanceState.APPLIED).elapsed(70).judged(Judgement.PASSED);
         assertThat(scene.record().phase()).isEqualTo(Phase.DO_COMMIT);
         assertThat(scene.moves()).containsExactly("1@7→2@7", "4@7→6@7");
         assertThat(scene.pointers).allMatch(each -> each.cohortRelease() == PointerMove.NO_COHORT);
@@ -132,7 +133,7 @@ final class ProgressiveTest {
     @Test
     @DisplayName("R8: a bad verdict rolls back with its evidence, whatever the stage waits for")
     void a_bad_verdict_rolls_back() {
-        Scene scene = inSecondStage(NONE).judged(VerdictRecord.Judgement.FAILED);
+        Scene scene = inSecondStage(NONE).judged(Judgement.FAILED);
         assertThat(scene.record().phase()).isEqualTo(Phase.ROLLING_BACK);
         assertThat(scene.record().reason()).isEqualTo("judged: p99 3 times the baseline's");
         assertThat(scene.cause).isEqualTo(StopCause.GUARD);
@@ -159,11 +160,11 @@ final class ProgressiveTest {
     @DisplayName("R10: no verdict, one of another step or one without a number moves nothing, and then pauses")
     void without_a_sound_verdict_a_judged_stage_waits_and_is_paused() {
         Scene scene = cohortSays(inSecondStage(NONE), InstanceState.APPLIED).elapsed(70);
-        scene.verdict(new VerdictRecord(scene.record().step(), VerdictRecord.Judgement.PASSED, Double.NaN, ""));
-        scene.verdict(new VerdictRecord(scene.record().step(), VerdictRecord.Judgement.FAILED, Double.NaN, ""));
-        scene.verdict(new VerdictRecord(scene.record().step() - 1, VerdictRecord.Judgement.PASSED, 1, ""));
-        scene.verdict(new VerdictRecord(scene.record().step() - 1, VerdictRecord.Judgement.FAILED, 1, ""));
-        scene.judged(VerdictRecord.Judgement.UNDECIDED).elapsed(1_069);
+        scene.verdict(new VerdictRecord(scene.record().step(), Judgement.PASSED, Double.NaN, ""));
+        scene.verdict(new VerdictRecord(scene.record().step(), Judgement.FAILED, Double.NaN, ""));
+        scene.verdict(new VerdictRecord(scene.record().step() - 1, Judgement.PASSED, 1, ""));
+        scene.verdict(new VerdictRecord(scene.record().step() - 1, Judgement.FAILED, 1, ""));
+        scene.judged(Judgement.WAITING).elapsed(1_069);
         assertThat(scene.record().phase()).isEqualTo(Phase.STAGE);
         assertThat(scene.record().paused()).isFalse();
 
@@ -230,7 +231,7 @@ final class ProgressiveTest {
 
         for (InstanceRef each : cohort(scene))
             scene.answer(Integer.parseInt(each.id().substring(1)), InstanceState.APPLIED, "port needs a restart");
-        scene.elapsed(70).judged(VerdictRecord.Judgement.PASSED);
+        scene.elapsed(70).judged(Judgement.PASSED);
 
         assertThat(scene.record().phase()).isEqualTo(Phase.STAGE);
         assertThat(scene.record().paused()).isTrue();
@@ -240,7 +241,7 @@ final class ProgressiveTest {
 
     @Test
     void aCanaryThatDeparts_isReplaced_andItsVerdictDoesNotCount() {
-        Scene scene = cohortSays(inSecondStage(NONE), InstanceState.APPLIED).judged(VerdictRecord.Judgement.PASSED);
+        Scene scene = cohortSays(inSecondStage(NONE), InstanceState.APPLIED).judged(Judgement.PASSED);
         List<InstanceRef> before = cohort(scene);
 
         scene.depart(before.get(0));
@@ -255,7 +256,6 @@ final class ProgressiveTest {
         for (InstanceRef each : scene.pointers.get(0).cohort())
             scene.answer(Integer.parseInt(each.id().substring(1)), InstanceState.APPLIED);
         assertThat(scene.elapsed(70).record().phase()).isEqualTo(Phase.STAGE);
-        assertThat(scene.judged(VerdictRecord.Judgement.PASSED).record().phase())
-                .isEqualTo(Phase.DO_COMMIT);
+        assertThat(scene.judged(Judgement.PASSED).record().phase()).isEqualTo(Phase.DO_COMMIT);
     }
 }

@@ -2,6 +2,7 @@ package dev.attune.rollout.coordinate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.Samples;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
@@ -228,7 +229,7 @@ final class Scene {
         return run();
     }
 
-    Scene judged(VerdictRecord.Judgement judgement) {
+    Scene judged(Judgement judgement) {
         return verdict(new VerdictRecord(record.step(), judgement, 1.0, "p99 3 times the baseline's"));
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.Samples;
 import dev.attune.rollout.plan.Quorum;
 import java.util.Objects;
@@ -36,7 +37,7 @@ class ActiveRolloutsTest {
         put(
                 RolloutKeys.instance("prod", 1, ONE),
                 RolloutRecordCodec.encode(new InstanceProgress(InstanceState.OFFERED, "", 1, 0)));
-        VerdictRecord verdict = new VerdictRecord(1, VerdictRecord.Judgement.PASSED, 1, "fine");
+        VerdictRecord verdict = new VerdictRecord(1, Judgement.PASSED, 1, "fine");
         put(RolloutKeys.verdict("prod", 1), RolloutRecordCodec.encode(verdict));
 
         Rollout shown = Objects.requireNonNull(rollouts.find(FIRST));

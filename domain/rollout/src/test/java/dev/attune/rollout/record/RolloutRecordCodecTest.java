@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.model.Bytes;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.model.wire.MalformedException;
 import dev.attune.rollout.Samples;
 import dev.attune.rollout.plan.FileMove;
@@ -60,14 +61,14 @@ final class RolloutRecordCodecTest {
     @DisplayName("R10: a verdict without a number comes back as one, and says nothing")
     void a_verdict_that_rests_on_no_number_is_undecided() {
         for (double score : new double[] {Double.NaN, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY}) {
-            VerdictRecord verdict = new VerdictRecord(3, VerdictRecord.Judgement.FAILED, score, "p99");
+            VerdictRecord verdict = new VerdictRecord(3, Judgement.FAILED, score, "p99");
             VerdictRecord read = RolloutRecordCodec.decodeVerdict(RolloutRecordCodec.encode(verdict));
             assertThat(read).isEqualTo(verdict);
-            assertThat(read.at(3)).isEqualTo(VerdictRecord.Judgement.UNDECIDED);
+            assertThat(read.at(3)).isEqualTo(Judgement.WAITING);
         }
-        VerdictRecord sound = new VerdictRecord(3, VerdictRecord.Judgement.FAILED, 1.5, "p99");
-        assertThat(sound.at(3)).isEqualTo(VerdictRecord.Judgement.FAILED);
-        assertThat(sound.at(4)).as("of another step").isEqualTo(VerdictRecord.Judgement.UNDECIDED);
+        VerdictRecord sound = new VerdictRecord(3, Judgement.FAILED, 1.5, "p99");
+        assertThat(sound.at(3)).isEqualTo(Judgement.FAILED);
+        assertThat(sound.at(4)).as("of another step").isEqualTo(Judgement.WAITING);
     }
 
     @Test
@@ -76,7 +77,7 @@ final class RolloutRecordCodecTest {
             refusesCuts(RolloutRecordCodec.encode(record(plan, Phase.STAGE)), RolloutRecordCodec::decodeRecord);
         InstanceProgress progress = new InstanceProgress(InstanceState.FAILED, "why", 7, 9);
         refusesCuts(RolloutRecordCodec.encode(progress), RolloutRecordCodec::decodeProgress);
-        VerdictRecord verdict = new VerdictRecord(1, VerdictRecord.Judgement.PASSED, 0, "fine");
+        VerdictRecord verdict = new VerdictRecord(1, Judgement.PASSED, 0, "fine");
         refusesCuts(RolloutRecordCodec.encode(verdict), RolloutRecordCodec::decodeVerdict);
     }
 

@@ -211,13 +211,12 @@ public final class CanaryAnalyzer {
                 List.of());
         return reads.async().run(txn).handle((done, failure) -> {
             if (failure != null) LOG.debug("event=verdict-not-written", Problems.unwrap(failure));
-            else if (verdict.judgement() == VerdictRecord.Judgement.PASSED
-                    || verdict.judgement() == VerdictRecord.Judgement.FAILED)
+            else if (verdict.judgement().passes() || verdict.judgement().fails())
                 LOG.info(
                         "event=verdict rollout={} step={} judgement={} reason=\"{}\"",
                         record.number(),
                         record.step(),
-                        verdict.judgement(),
+                        verdict.result(),
                         verdict.reason().replace('"', '\''));
             return null;
         });

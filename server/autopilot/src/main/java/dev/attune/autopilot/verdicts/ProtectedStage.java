@@ -10,18 +10,16 @@ import dev.attune.config.record.Excerpts;
 import dev.attune.health.canary.CanaryEffect;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.CanaryJudge.Decision;
-import dev.attune.health.canary.CanaryJudge.Result;
 import dev.attune.health.canary.CanaryRule;
 import dev.attune.health.guards.StageReview;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.TrafficLog;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.TargetPlacement;
-import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord;
-import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.signals.series.ComparisonSide;
 import dev.attune.signals.series.Steps;
 import java.util.Comparator;
@@ -72,7 +70,7 @@ final class ProtectedStage {
             long nowMillis) {
         RolloutRecord record = rollout.record();
         blame = null;
-        if (reviews.isEmpty()) return verdict(record, Judgement.UNDECIDED, "no instance has the release yet");
+        if (reviews.isEmpty()) return verdict(record, Judgement.WAITING, "no instance has the release yet");
         Steps steps = traffic.steps();
         // The time in the queue does not count, nor that of a restart or of an earlier test.
         boolean beganLate = record.plan().restarts().isRequested() || record.isSecondTest() || !idleSteps.isEmpty();
@@ -87,7 +85,8 @@ final class ProtectedStage {
         boolean mayReplace = record.kind() == RolloutKind.PROTECTED_WRITE && idleSteps.size() < REPLACEMENTS_MAX;
         SortedMap<SignalScope, Decision> decisions = new TreeMap<>();
         // After a failed test, only evidence releases the write.
-        Result blind = !overdue ? Result.WAITING : record.isSecondTest() ? Result.UNTESTED : Result.NOT_JUDGED;
+        Judgement blind =
+                !overdue ? Judgement.WAITING : record.isSecondTest() ? Judgement.UNTESTED : Judgement.NOT_JUDGED;
         reviews.forEach((scope, review) -> {
             if (gaps.containsKey(scope) && !review.stage().verdict().rollsBack()) {
                 decisions.put(scope, new Decision(blind, review.stage().reason()));
@@ -100,7 +99,7 @@ final class ProtectedStage {
         SignalScope worst = findWorst(decisions);
         Set<String> canaries = sides.list(worst, ComparisonSide.CANARY);
         VerdictRecord verdict = combine(rollout, decisions, worst, canaries);
-        if (verdict.judgement() != Judgement.FAILED) return verdict;
+        if (!verdict.judgement().fails()) return verdict;
         // Only the time of the test shows whether its effect may be intended.
         stop = verdict.reason();
         mayBeIntended = ask(
@@ -131,7 +130,7 @@ final class ProtectedStage {
             List<String> tested = listWatched(rollout, scope);
             decisions.put(scope, ask(record, scope, nowMillis, (judge, log) -> judge.awaitRecovery(log, step, tested)));
         }
-        if (decisions.isEmpty()) return verdict(record, Judgement.UNDECIDED, "no instance is connected");
+        if (decisions.isEmpty()) return verdict(record, Judgement.WAITING, "no instance is connected");
         return combine(rollout, decisions, findWorst(decisions), Set.of());
     }
 
@@ -165,42 +164,37 @@ final class ProtectedStage {
     private VerdictRecord combine(
             Rollout rollout, Map<SignalScope, Decision> decisions, SignalScope worst, Set<String> canaries) {
         RolloutRecord record = rollout.record();
-        Decision decision = decisions.getOrDefault(worst, new Decision(Result.WAITING, ""));
+        Decision decision = decisions.getOrDefault(worst, new Decision(Judgement.WAITING, ""));
         String canary = "the canary " + worst.application() + "/" + String.join(", ", canaries);
-        if (decision.result() == Result.FAILED || decision.result() == Result.UNTESTED)
-            blame = new StageAssessment.Blame(worst.application(), decision.result() == Result.FAILED && mayBeIntended);
-        return switch (decision.result()) {
-            case PASSED -> verdict(record, Judgement.PASSED, "no guard found a problem");
-            case NOT_JUDGED -> verdict(record, Judgement.PASSED, describeGaps(decisions));
-            case WELL -> verdict(record, Judgement.UNDECIDED, VerdictCause.WELL.encode(rollout.describeFleet()));
-            case WAITING -> verdict(record, Judgement.UNDECIDED, decision.reason());
-            case IDLE -> {
-                idleSteps.add(record.step());
-                yield verdict(record, Judgement.UNDECIDED, VerdictCause.IDLE.encode(canary + " " + decision.reason()));
-            }
+        if (decision.result() == Judgement.FAILED || decision.result() == Judgement.UNTESTED)
+            blame = new StageAssessment.Blame(
+                    worst.application(), decision.result() == Judgement.FAILED && mayBeIntended);
+        if (decision.result() == Judgement.IDLE) idleSteps.add(record.step());
+        String detail = switch (decision.result()) {
+            case PASSED -> "no guard found a problem";
+            case NOT_JUDGED -> describeGaps(decisions);
+            case WELL -> rollout.describeFleet();
+            case WAITING, HELD, DOUBTFUL -> decision.reason();
+            case IDLE -> canary + " " + decision.reason();
             case UNTESTED -> {
                 String why = record.isWithdrawn()
                         ? worst.application() + " did not get well without the value"
                         : "its second test left a doubt on " + canary;
                 if (!decision.reason().isEmpty()) why += ": " + decision.reason();
-                yield verdict(
-                        record,
-                        Judgement.UNDECIDED,
-                        VerdictCause.UNTESTED.encode(Excerpts.truncate(why, RolloutRecord.REASON_MAX / 4)
-                                + ". That may have another cause"));
+                yield Excerpts.truncate(why, RolloutRecord.REASON_MAX / 4) + ". That may have another cause";
             }
-            case DOUBT ->
-                verdict(record, Judgement.FAILED, VerdictCause.DOUBT.encode("on " + canary + ": " + decision.reason()));
-            case FAILED -> verdict(record, Judgement.FAILED, stop);
+            case DOUBT -> "on " + canary + ": " + decision.reason();
+            case FAILED -> stop;
         };
+        return verdict(record, decision.result(), detail);
     }
 
     private static String describeGaps(Map<SignalScope, Decision> decisions) {
         return decisions.entrySet().stream()
-                .filter(each -> each.getValue().result() == Result.NOT_JUDGED)
-                .map(each -> VerdictCause.UNJUDGED.encode(
-                        each.getKey().application() + ": " + each.getValue().reason()))
-                .collect(Collectors.joining("; "));
+                .filter(each -> each.getValue().result() == Judgement.NOT_JUDGED)
+                .map(each ->
+                        each.getKey().application() + ": " + each.getValue().reason())
+                .collect(Collectors.joining("; " + VerdictRecord.describe(Judgement.NOT_JUDGED, "")));
     }
 
     private static VerdictRecord verdict(RolloutRecord record, Judgement judgement, String reason) {

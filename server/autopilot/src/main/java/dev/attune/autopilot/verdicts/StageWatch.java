@@ -25,12 +25,12 @@ import dev.attune.health.verdict.Verdict;
 import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.rollout.record.VerdictCause;
+import dev.attune.rollout.record.StoredReasons;
 import dev.attune.rollout.record.VerdictRecord;
-import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.signals.series.ComparisonSide;
 import dev.attune.signals.series.ConnectedInstances;
 import dev.attune.signals.series.Disturbances;
@@ -150,8 +150,7 @@ final class StageWatch {
         long minimum = progressive.stages().get(stage).minimumMillis();
         if (!record.isWithdrawn()) return Optional.of(judge(rollout, sides, minimum, nowMillis));
         VerdictRecord verdict = protection.awaitRecovery(rollout, sides, changedAtMillis, nowMillis);
-        return Optional.of(new Finding(
-                verdict, evidence(record, verdict.judgement(), verdict.reason(), new EvidenceCollector(), nowMillis)));
+        return Optional.of(new Finding(verdict, evidence(verdict, new EvidenceCollector(), nowMillis)));
     }
 
     /** Missing metrics must not look like a canary that hangs, so the comparison starts again after a gap. A protected write cannot wait for ever. */
@@ -185,7 +184,7 @@ final class StageWatch {
         }
         if (protects) {
             VerdictRecord decided = protection.decide(current, sides, reviews, gaps, changedAtMillis, nowMillis);
-            return new Finding(decided, evidence(record, decided.judgement(), decided.reason(), shown, nowMillis));
+            return new Finding(decided, evidence(decided, shown, nowMillis));
         }
         Optional<SignalScope> worstScope = reviews.keySet().stream()
                 .max(Comparator.comparing(reviews::get, SEVERITY).thenComparing(unevaluated::contains));
@@ -201,15 +200,16 @@ final class StageWatch {
             worst = new StageVerdict(
                     worst.verdict(), "the metrics still show the release that was rolled back", worst.tiles());
         Judgement judgement = judgement(worst.verdict());
-        String reason = judgement == Judgement.UNDECIDED && !isUnevaluated
+        String reason = judgement == Judgement.WAITING && !isUnevaluated
                 ? worst.verdict().name().toLowerCase(Locale.ROOT) + ": " + mentionProbes(worst.reason())
                 : worst.reason();
-        VerdictRecord verdict = switch (judgement == Judgement.UNDECIDED ? review.concern() : Concern.NONE) {
-            case NONE -> new VerdictRecord(record.step(), judgement, score(worst), reason);
+        VerdictRecord measured = new VerdictRecord(record.step(), judgement, score(worst), reason);
+        VerdictRecord verdict = switch (judgement == Judgement.WAITING ? review.concern() : Concern.NONE) {
+            case NONE -> measured;
             case HELD, VANISHING -> new VerdictRecord(record.step(), Judgement.HELD, score(worst), worst.reason());
             case DOUBTFUL -> new VerdictRecord(record.step(), Judgement.DOUBTFUL, score(worst), worst.reason());
         };
-        return new Finding(verdict, evidence(record, judgement, reason, shown, nowMillis));
+        return new Finding(verdict, evidence(measured, shown, nowMillis));
     }
 
     /** Without the traffic from before the rollout, harm to both groups is invisible, and so is a recovery from it. */
@@ -367,7 +367,7 @@ final class StageWatch {
         } catch (AttuneException e) {
             if (!QueryTimeout.needsBackoff(e)) throw e;
             retryMillis = nowMillis + QueryTimeout.BACKOFF_MILLIS;
-            timeoutReason = VerdictCause.UNEVALUATED.encode(QueryTimeout.describeForGuards(e));
+            timeoutReason = StoredReasons.UNEVALUATED + QueryTimeout.describeForGuards(e);
         }
         StageVerdict known = withoutMetrics.get();
         if (known.verdict().compareTo(Verdict.INCONCLUSIVE) <= 0) unevaluated.add(scope);
@@ -377,7 +377,7 @@ final class StageWatch {
 
     private static Judgement judgement(Verdict verdict) {
         if (verdict.rollsBack()) return Judgement.FAILED;
-        return verdict == Verdict.OK ? Judgement.PASSED : Judgement.UNDECIDED;
+        return verdict == Verdict.OK ? Judgement.PASSED : Judgement.WAITING;
     }
 
     /** Returns the strongest evidence of a regression among the guards. */
@@ -431,19 +431,18 @@ final class StageWatch {
         if (Double.isFinite(value)) tile.put(name, value);
     }
 
-    private Bytes evidence(
-            RolloutRecord record, Judgement judgement, String reason, EvidenceCollector shown, long nowMillis) {
+    private Bytes evidence(VerdictRecord verdict, EvidenceCollector shown, long nowMillis) {
         ObjectNode json = Json.object()
-                .put("step", record.step())
+                .put("step", verdict.step())
                 .put("stage", stage + 1)
-                .put("judgement", judgement.name())
-                .put("reason", shown.annotate(reason))
+                .put("judgement", verdict.result())
+                .put("reason", shown.annotate(verdict.reason()))
                 .put("at", Instant.ofEpochMilli(nowMillis).toString())
                 .put("changed", Instant.ofEpochMilli(changedAtMillis).toString());
         ArrayNode applications = json.putArray("applications");
         shown.applications().forEach(applications::add);
         protection.findBlame().ifPresent(blame -> json.putPOJO("blame", blame));
-        if (judgement == Judgement.PASSED && !warnings.isEmpty())
+        if (verdict.judgement().passes() && !warnings.isEmpty())
             json.putPOJO("codedWarnings", warnings.stream().limit(WARNINGS_MAX).toList());
         return Json.write(json);
     }

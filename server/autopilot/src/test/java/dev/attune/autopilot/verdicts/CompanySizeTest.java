@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.autopilot.signals.SimulatedCompany;
 import dev.attune.autopilot.tuning.engine.PoolPolicyTrial;
-import dev.attune.rollout.record.VerdictRecord.Judgement;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.signals.series.SignalStore;
 import dev.attune.signals.series.Steps;
 import java.lang.management.ManagementFactory;

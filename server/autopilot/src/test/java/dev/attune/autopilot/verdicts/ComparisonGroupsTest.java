@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.autopilot.signals.SignalStoreFixture;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Stage;
@@ -17,7 +18,6 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
-import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.signals.series.ComparisonSide;
 import dev.attune.signals.series.Steps;
 import java.util.List;
@@ -78,7 +78,7 @@ class ComparisonGroupsTest {
 
         var finding = watch.check(new Rollout(inStage(0), 1, new TreeMap<>()), 1_700_000_000_000L);
 
-        assertThat(finding.orElseThrow().verdict().judgement()).isEqualTo(VerdictRecord.Judgement.UNDECIDED);
+        assertThat(finding.orElseThrow().verdict().judgement()).isEqualTo(Judgement.WAITING);
     }
 
     @Test
@@ -92,7 +92,7 @@ class ComparisonGroupsTest {
         long now = 1_700_000_000_000L;
 
         var verdict = watch.check(rollout, now).orElseThrow().verdict();
-        assertThat(verdict.judgement()).isEqualTo(VerdictRecord.Judgement.UNDECIDED);
+        assertThat(verdict.judgement()).isEqualTo(Judgement.WAITING);
         assertThat(verdict.reason()).contains("could not be evaluated", "more than 10 seconds");
         long spent = nanos.get();
         assertThat(watch.check(rollout, now + 50_000)).isPresent();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.autopilot.imports.ScrapedFleet;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Stage;
@@ -17,9 +18,7 @@ import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.Target;
-import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord;
-import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.signals.series.Steps;
 import java.io.IOException;
 import java.util.Comparator;
@@ -66,7 +65,7 @@ final class ImportedStageTest {
                 VerdictRecord verdict = watch.check(new Rollout(record, 1, targets), fleet.nowMillis())
                         .map(StageWatch.Finding::verdict)
                         .orElse(null);
-                if (verdict != null && verdict.judgement() != Judgement.UNDECIDED) return new Outcome(verdict, second);
+                if (verdict != null && verdict.judgement() != Judgement.WAITING) return new Outcome(verdict, second);
                 fleet.pass(1);
             }
             throw new AssertionError("no verdict");
@@ -78,7 +77,7 @@ final class ImportedStageTest {
     void failingCanary_failsItsTest(int scrapeSeconds, int secondsMax) throws IOException {
         for (int seed = 0; seed < RUNS; seed++) {
             Outcome outcome = write(scrapeSeconds, seed, (fleet, canary, second) -> canary.fails = true);
-            assertThat(outcome.verdict.judgement()).as("%s", outcome).isEqualTo(Judgement.FAILED);
+            assertThat(outcome.verdict.judgement()).as("%s", outcome).isEqualTo(Judgement.DOUBT);
             assertThat(outcome.seconds).isLessThanOrEqualTo(secondsMax);
         }
     }
@@ -90,7 +89,7 @@ final class ImportedStageTest {
             for (Script harm : List.<Script>of(
                     (fleet, canary, second) -> canary.seconds = 2, (fleet, canary, second) -> canary.hangs = true)) {
                 Outcome outcome = write(scrapeSeconds, seed, harm);
-                assertThat(outcome.verdict.judgement()).as("%s", outcome).isEqualTo(Judgement.FAILED);
+                assertThat(outcome.verdict.judgement()).as("%s", outcome).isEqualTo(Judgement.DOUBT);
             }
     }
 
@@ -109,8 +108,7 @@ final class ImportedStageTest {
     void prometheusThatGoesAway_leavesTheWriteUnjudged(int scrapeSeconds) throws IOException {
         for (int seed = 0; seed < RUNS; seed++) {
             Outcome outcome = write(scrapeSeconds, seed, (fleet, canary, second) -> fleet.isDown = second >= 30);
-            assertThat(outcome.verdict.judgement()).as("%s", outcome).isEqualTo(Judgement.PASSED);
-            assertThat(outcome.verdict.cause()).isEqualTo(VerdictCause.UNJUDGED);
+            assertThat(outcome.verdict.judgement()).as("%s", outcome).isEqualTo(Judgement.NOT_JUDGED);
             assertThat(outcome.verdict.reason()).contains("Prometheus refused the query with status 503");
         }
     }
@@ -125,7 +123,7 @@ final class ImportedStageTest {
             });
             assertThat(outcome.verdict.judgement())
                     .as("%s", outcome)
-                    .isEqualTo(fails ? Judgement.FAILED : Judgement.PASSED);
+                    .matches(fails ? Judgement::fails : Judgement::passes);
         }
     }
 }

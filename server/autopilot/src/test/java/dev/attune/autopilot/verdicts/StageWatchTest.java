@@ -3,9 +3,8 @@ package dev.attune.autopilot.verdicts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.autopilot.signals.SimulatedCompany;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.record.StoredReasons;
-import dev.attune.rollout.record.VerdictCause;
-import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.signals.series.Steps;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,7 @@ class StageWatchTest {
             company.step();
             assertThat(release.isDecided()).isFalse();
             assertThat(release.reason())
-                    .matches(reason -> StoredReasons.readVerdictCause(reason) == VerdictCause.UNEVALUATED)
+                    .matches(StoredReasons::isUnevaluated)
                     .contains("more than 10 seconds", "CPU time")
                     .doesNotContain("fewer points");
         }

@@ -1,12 +1,12 @@
 package dev.attune.services.rollouts;
 
 import dev.attune.api.health.Finding;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
-import dev.attune.rollout.record.VerdictCause;
+import dev.attune.rollout.record.StoredReasons;
 import dev.attune.rollout.record.VerdictRecord;
-import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.problems.OpenProblem;
@@ -44,7 +44,7 @@ record HeldRollouts(KeyspaceClient store, Supplier<List<RolloutRecord>> unfinish
                     "Requests are doing far worse than before rollout " + address + ", which waits for a recovery.",
                     "For the figures, run attune rollout show " + arguments
                             + ". If the release may be the cause: attune rollout abort " + arguments));
-        if (verdict.step() != rollout.step() || verdict.cause() != VerdictCause.UNEVALUATED) return Optional.empty();
+        if (verdict.step() != rollout.step() || !StoredReasons.isUnevaluated(verdict.reason())) return Optional.empty();
         return Optional.of(Finding.advice(
                 "guards-not-evaluated",
                 address,

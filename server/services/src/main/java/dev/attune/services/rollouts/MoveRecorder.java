@@ -11,6 +11,7 @@ import dev.attune.config.audit.WriteResult;
 import dev.attune.config.record.Excerpts;
 import dev.attune.http.Json;
 import dev.attune.model.kv.Operation;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.coordinate.StopCause;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.RolloutKind;
@@ -23,7 +24,6 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.StepCause;
 import dev.attune.rollout.record.StoredReasons;
 import dev.attune.rollout.record.TargetCause;
-import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.WriteCourses;
@@ -216,7 +216,7 @@ final class MoveRecorder {
         }
         StepCause cause = move.next().cause();
         if (cause == StepCause.CANARY_IDLE) return test.end(Outcome.IDLE, null, reason, now);
-        boolean passed = assessment != null && assessment.judgement().equals(VerdictRecord.Judgement.PASSED.name());
+        boolean passed = assessment != null && assessment.judgement().equals(Judgement.PASSED.name());
         if (cause != StepCause.TEST_FAILED)
             return test.end(
                     passed && cause != StepCause.NOT_JUDGED ? Outcome.PASSED : Outcome.NOT_JUDGED, null, reason, now);

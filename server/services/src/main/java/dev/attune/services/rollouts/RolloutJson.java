@@ -23,7 +23,6 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.StepCause;
 import dev.attune.rollout.record.StoredReasons;
 import dev.attune.rollout.record.TargetCause;
-import dev.attune.rollout.record.VerdictCause;
 import dev.attune.services.outcomes.WriteCourses;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -162,7 +161,7 @@ public final class RolloutJson {
         return assessments.stream()
                 .filter(each -> each.step() == record.step() && !record.paused())
                 .map(StageAssessment::reason)
-                .filter(each -> StoredReasons.readVerdictCause(each) == VerdictCause.UNEVALUATED)
+                .filter(StoredReasons::isUnevaluated)
                 .findFirst()
                 .orElse(record.reason());
     }

@@ -7,6 +7,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.rollout.Directive;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.coordinate.Coordinator;
 import dev.attune.rollout.coordinate.CoordinatorInput;
 import dev.attune.rollout.coordinate.Transition;
@@ -130,7 +131,7 @@ public final class SteppedRollouts {
     }
 
     /** What a judge says of the present step. */
-    public void judge(String environment, long number, VerdictRecord.Judgement judgement, String reason) {
+    public void judge(String environment, long number, Judgement judgement, String reason) {
         RolloutRecord record = record(environment, number);
         run(Operation.Put.of(
                 RolloutKeys.verdict(environment, number),
@@ -141,12 +142,21 @@ public final class SteppedRollouts {
     public void judge(
             String environment,
             long number,
-            VerdictRecord.Judgement judgement,
+            Judgement judgement,
             String reason,
             StageAssessment.@Nullable Blame blame) {
         RolloutRecord record = record(environment, number);
+        var verdict = new VerdictRecord(record.step(), judgement, 1, reason);
         var evidence = new StageAssessment(
-                record.step(), record.at().stage() + 1, judgement.name(), reason, "", "", List.of(), null, blame);
+                record.step(),
+                record.at().stage() + 1,
+                verdict.result(),
+                verdict.reason(),
+                "",
+                "",
+                List.of(),
+                null,
+                blame);
         run(Operation.Put.of(RolloutKeys.evidence(environment, number, record.step()), Json.write(evidence)));
         judge(environment, number, judgement, reason);
     }

@@ -6,6 +6,7 @@ import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.api.rollouts.WriteCourse;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Stage;
@@ -15,7 +16,7 @@ import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
-import dev.attune.rollout.record.VerdictCause;
+import dev.attune.rollout.record.StoredReasons;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreKeyspace;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** A stage whose guards cannot be evaluated says so to clients that wait, and to the doctor. */
 class UnevaluatedGuardsTest {
-    private static final String REASON = VerdictCause.UNEVALUATED.encode("too slow");
+    private static final String REASON = StoredReasons.UNEVALUATED + "too slow";
 
     private final RolloutPlan plan = new RolloutPlan(
             List.of(new FileMove(new Coordinate("prod", "orders", "default", "a.yaml"), 1, 2)),
@@ -69,7 +70,7 @@ class UnevaluatedGuardsTest {
     private List<OpenProblem> findProblems(long step, String reason) {
         try (StoreKeyspace keyspace = StoreKeyspace.onCallingThreads()) {
             KeyspaceClient store = new KeyspaceClient(keyspace);
-            var verdict = new VerdictRecord(step, VerdictRecord.Judgement.UNDECIDED, 0, reason);
+            var verdict = new VerdictRecord(step, Judgement.WAITING, 0, reason);
             var put = Operation.Put.of(RolloutKeys.verdict("prod", 7), RolloutRecordCodec.encode(verdict));
             store.run(new Operation.Txn(List.of(), List.of(put), List.of()));
             return new HeldRollouts(store, () -> List.of(stage)).find(0);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.config.format.Document;
 import dev.attune.model.Bytes;
-import dev.attune.rollout.record.VerdictRecord;
+import dev.attune.model.rollout.Judgement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +90,7 @@ final class GatewayIncident {
             return;
         }
         log.add("a guard fails");
-        node.rollouts.judge(InMemoryNode.ENVIRONMENT, rollout, VerdictRecord.Judgement.FAILED, "more errors");
+        node.rollouts.judge(InMemoryNode.ENVIRONMENT, rollout, Judgement.FAILED, "more errors");
         node.settle();
     }
 

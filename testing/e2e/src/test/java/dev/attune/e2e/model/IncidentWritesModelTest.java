@@ -3,10 +3,9 @@ package dev.attune.e2e.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.api.rollouts.ProtectedWrites;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.rollout.record.VerdictCause;
-import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.services.autopilot.TrafficSurvey;
 import java.nio.file.Path;
 import java.util.List;
@@ -101,7 +100,7 @@ class IncidentWritesModelTest {
     @ValueSource(strings = {"a", "b"})
     void repair_getsPastAWriteThatWaitsForItsSecondTest(String key) {
         set("ann", SHOP, "a", 1).requireSuccess();
-        node.rollouts.judge(InMemoryNode.ENVIRONMENT, 1, Judgement.UNDECIDED, VerdictCause.DOUBT.encode("errors"));
+        node.rollouts.judge(InMemoryNode.ENVIRONMENT, 1, Judgement.DOUBT, "errors");
         node.settle();
         assertThat(readRollout(1).isWithdrawn()).isTrue();
         fail("shop", false);

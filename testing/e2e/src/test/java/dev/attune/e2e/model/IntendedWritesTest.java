@@ -6,9 +6,8 @@ import dev.attune.api.overview.HistoryPage;
 import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.record.Phase;
-import dev.attune.rollout.record.VerdictCause;
-import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.workflows.history.HistoryQuery;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -152,7 +151,7 @@ class IntendedWritesTest {
         ok("apply prod source");
         withdraw();
         String reason = "a long reason ".repeat(30);
-        node.rollouts.judge(PROD, 1, Judgement.UNDECIDED, VerdictCause.UNTESTED.encode(reason));
+        node.rollouts.judge(PROD, 1, Judgement.UNTESTED, reason);
         node.settle();
 
         ok(findCommand(refused("apply prod source")));
@@ -340,23 +339,16 @@ class IntendedWritesTest {
     private void stop() {
         withdraw();
         node.rollouts.judge(
-                PROD,
-                1,
-                Judgement.UNDECIDED,
-                VerdictCause.WELL.encode(": " + node.rollouts.record(PROD, 1).targets() + " connected"));
+                PROD, 1, Judgement.WELL, ": " + node.rollouts.record(PROD, 1).targets() + " connected");
         node.settle();
-        String reason = VerdictCause.DOUBT.encode("on the canary shop/" + Instance.SHOP_2 + ": errors");
-        node.rollouts.judge(PROD, 1, Judgement.FAILED, reason, new StageAssessment.Blame("shop", true));
+        String reason = "on the canary shop/" + Instance.SHOP_2 + ": errors";
+        node.rollouts.judge(PROD, 1, Judgement.DOUBT, reason, new StageAssessment.Blame("shop", true));
         node.settle();
         assertThat(node.rollouts.record(PROD, 1).phase()).isEqualTo(Phase.ROLLED_BACK);
     }
 
     private void withdraw() {
-        node.rollouts.judge(
-                PROD,
-                1,
-                Judgement.FAILED,
-                VerdictCause.DOUBT.encode("on the canary shop/" + Instance.SHOP_1 + ": errors"));
+        node.rollouts.judge(PROD, 1, Judgement.DOUBT, "on the canary shop/" + Instance.SHOP_1 + ": errors");
         node.settle();
     }
 

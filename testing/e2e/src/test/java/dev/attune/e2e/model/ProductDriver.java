@@ -5,7 +5,7 @@ import dev.attune.api.overview.HistoryPage;
 import dev.attune.cli.apply.ApplyPlan;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
-import dev.attune.rollout.record.VerdictRecord;
+import dev.attune.model.rollout.Judgement;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -174,7 +174,7 @@ final class ProductDriver {
     }
 
     private Response failGuard(long rollout) {
-        node.rollouts.judge(InMemoryNode.ENVIRONMENT, rollout, VerdictRecord.Judgement.FAILED, "more errors");
+        node.rollouts.judge(InMemoryNode.ENVIRONMENT, rollout, Judgement.FAILED, "more errors");
         node.settle();
         return Response.OK;
     }

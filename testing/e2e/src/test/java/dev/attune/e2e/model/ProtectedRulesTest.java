@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
-import dev.attune.rollout.record.VerdictRecord.Judgement;
+import dev.attune.model.rollout.Judgement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

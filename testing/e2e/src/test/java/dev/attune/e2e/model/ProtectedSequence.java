@@ -6,10 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.rollout.record.VerdictCause;
-import dev.attune.rollout.record.VerdictRecord.Judgement;
 import dev.attune.services.rollouts.RolloutJson;
 import java.io.IOException;
 import java.time.Duration;
@@ -194,7 +193,7 @@ final class ProtectedSequence {
         if (stage == null) return;
         script.add(judgement + " " + app);
         if (stage.test == Test.WITHDRAWN && judgement == Judgement.PASSED) {
-            say(stage, Judgement.UNDECIDED, VerdictCause.WELL);
+            say(stage, Judgement.WELL);
             stages.put(app, stage.in(Test.SECOND));
             events.accept("tested again");
             return;
@@ -217,21 +216,18 @@ final class ProtectedSequence {
         Stage stage = stages.get(app);
         if (stage == null || stage.test == Test.WITHDRAWN) return;
         script.add("doubt " + app);
-        say(stage, Judgement.FAILED, VerdictCause.DOUBT);
+        say(stage, Judgement.DOUBT);
         if (stage.test == Test.FIRST) stages.put(app, stage.in(Test.WITHDRAWN));
         else end(stage, Phase.ROLLED_BACK);
         events.accept("doubted");
     }
 
-    private void say(Stage stage, Judgement judgement, VerdictCause cause) {
+    private void say(Stage stage, Judgement judgement) {
         node.rollouts.judge(
                 InMemoryNode.ENVIRONMENT,
                 stage.rollout,
                 judgement,
-                cause.encode(
-                        cause == VerdictCause.WELL
-                                ? ": " + readRecord(stage).targets() + " connected"
-                                : "in the test"));
+                judgement == Judgement.WELL ? ": " + readRecord(stage).targets() + " connected" : "in the test");
         node.settle();
         assertThat(Boolean.TRUE.equals(
                         RolloutJson.record(readRecord(stage)).progress().withdrawn()))

@@ -2,13 +2,13 @@ package dev.attune.e2e.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.rollout.record.VerdictRecord.Judgement;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -98,7 +98,7 @@ class ProtectionBesidePoliciesTest {
     @Test
     void protectedStageBeforeAPolicy_waitsForItsVerdict_andRollsBack() {
         releaseByPolicy(BOTH);
-        node.rollouts.judge(PROD, 1, Judgement.UNDECIDED, "not certain yet");
+        node.rollouts.judge(PROD, 1, Judgement.WAITING, "not certain yet");
         pass(170);
         assertThat(listServed("a")).filteredOn("1"::equals).hasSize(1);
 
@@ -111,7 +111,7 @@ class ProtectionBesidePoliciesTest {
     @Test
     void protectedStageBeforeAPolicy_goesOnWithoutAVerdict() {
         releaseByPolicy(BOTH);
-        node.rollouts.judge(PROD, 1, Judgement.UNDECIDED, "not certain yet");
+        node.rollouts.judge(PROD, 1, Judgement.WAITING, "not certain yet");
         pass(240);
 
         assertThat(listServed("a")).containsOnly("1");

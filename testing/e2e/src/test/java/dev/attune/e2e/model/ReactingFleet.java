@@ -1,11 +1,11 @@
 package dev.attune.e2e.model;
 
 import dev.attune.model.config.Release;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.rollout.record.VerdictRecord.Judgement;
 import java.util.List;
 import java.util.stream.Stream;
 

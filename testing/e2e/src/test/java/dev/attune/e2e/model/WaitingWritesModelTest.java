@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
-import dev.attune.rollout.record.VerdictRecord.Judgement;
+import dev.attune.model.rollout.Judgement;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -9,8 +9,7 @@ import dev.attune.api.rollouts.WriteCourse;
 import dev.attune.api.rollouts.WriteStop;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
-import dev.attune.rollout.record.VerdictCause;
-import dev.attune.rollout.record.VerdictRecord.Judgement;
+import dev.attune.model.rollout.Judgement;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -87,9 +86,9 @@ class WriteRecordTest {
     @Test
     void passedTest_differsFromOneThatProvesNothing() {
         send("PUT", SHOP, "status: 503");
-        judge(Judgement.UNDECIDED, VerdictCause.IDLE.encode("no work"));
+        judge(Judgement.IDLE, "no work");
         recover();
-        judge(Judgement.PASSED, VerdictCause.UNJUDGED.encode("shop: no requests"));
+        judge(Judgement.NOT_JUDGED, "shop: no requests");
         assertThat(listOutcomes()).containsExactly("1 idle", "1 not-judged");
 
         protect();
@@ -282,19 +281,12 @@ class WriteRecordTest {
     }
 
     private void fail(String why, String application, boolean mayBeIntended) {
-        node.rollouts.judge(
-                PROD,
-                1,
-                Judgement.FAILED,
-                VerdictCause.DOUBT.encode(why),
-                new StageAssessment.Blame(application, mayBeIntended));
+        node.rollouts.judge(PROD, 1, Judgement.DOUBT, why, new StageAssessment.Blame(application, mayBeIntended));
         node.settle();
     }
 
     private void recover() {
-        judge(
-                Judgement.UNDECIDED,
-                VerdictCause.WELL.encode(": " + node.rollouts.record(PROD, 1).targets() + " connected"));
+        judge(Judgement.WELL, ": " + node.rollouts.record(PROD, 1).targets() + " connected");
     }
 
     private void judge(Judgement judgement, String reason) {

@@ -4,6 +4,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.coordinate.Coordinator;
 import dev.attune.rollout.coordinate.FilePointerState;
@@ -23,7 +24,6 @@ import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
-import dev.attune.rollout.record.VerdictCause;
 import dev.attune.rollout.record.VerdictRecord;
 import dev.attune.simulator.random.SeededRandom;
 import dev.attune.simulator.reach.RolloutMarker;
@@ -279,35 +279,31 @@ final class Author {
                 && fleet.time().now() < record.times().phaseMillis() * 1_000 + FreezeScenario.STAGE) return;
         long step = record.step();
         double score = 1;
-        VerdictRecord.Judgement judgement = VerdictRecord.Judgement.PASSED;
+        Judgement judgement = Judgement.PASSED;
         if (drawn == 7) {
             score = chance.below(2) == 0 ? Double.NaN : Double.POSITIVE_INFINITY;
-            judgement = chance.below(2) == 0 ? VerdictRecord.Judgement.PASSED : VerdictRecord.Judgement.FAILED;
+            judgement = chance.below(2) == 0 ? Judgement.PASSED : Judgement.FAILED;
             fleet.reach().mark(RolloutMarker.VERDICT_WITHOUT_NUMBER);
         } else if (drawn == 6) {
             step = Math.max(1, step - 1);
-            judgement = VerdictRecord.Judgement.FAILED;
+            judgement = Judgement.FAILED;
             fleet.reach().mark(RolloutMarker.VERDICT_OF_ANOTHER_STEP);
         } else if (drawn == 5) {
-            judgement = VerdictRecord.Judgement.FAILED;
+            judgement = Judgement.FAILED;
         }
-        VerdictCause cause = chooseCause(record, drawn);
-        if (cause != VerdictCause.OTHER)
-            judgement =
-                    cause == VerdictCause.DOUBT ? VerdictRecord.Judgement.FAILED : VerdictRecord.Judgement.UNDECIDED;
+        judgement = chooseForTest(record, drawn, judgement);
         VerdictRecord verdict = new VerdictRecord(
-                step, judgement, score, cause.encode(cause == VerdictCause.WELL ? rollout.describeFleet() : "p99"));
+                step, judgement, score, judgement == Judgement.WELL ? rollout.describeFleet() : "p99");
         node.propose(
                 Operation.Put.of(RolloutKeys.verdict("prod", record.number()), RolloutRecordCodec.encode(verdict)),
                 result -> {});
     }
 
     /** @param drawn 0 for a verdict that lets the rollout go on */
-    private static VerdictCause chooseCause(RolloutRecord record, int drawn) {
-        if (record.kind() != RolloutKind.PROTECTED_WRITE) return VerdictCause.OTHER;
-        if (record.isWithdrawn())
-            return drawn < 4 ? VerdictCause.WELL : drawn == 4 ? VerdictCause.UNTESTED : VerdictCause.OTHER;
-        if (drawn == 2) return VerdictCause.IDLE;
-        return drawn >= 3 && drawn != 5 && !record.isSecondTest() ? VerdictCause.DOUBT : VerdictCause.OTHER;
+    private static Judgement chooseForTest(RolloutRecord record, int drawn, Judgement usual) {
+        if (record.kind() != RolloutKind.PROTECTED_WRITE) return usual;
+        if (record.isWithdrawn()) return drawn < 4 ? Judgement.WELL : drawn == 4 ? Judgement.UNTESTED : usual;
+        if (drawn == 2) return Judgement.IDLE;
+        return drawn >= 3 && drawn != 5 && !record.isSecondTest() ? Judgement.DOUBT : usual;
     }
 }

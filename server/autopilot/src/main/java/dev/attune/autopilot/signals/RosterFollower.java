@@ -21,9 +21,10 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -44,6 +45,7 @@ final class RosterFollower {
 
     private final Keyspace keyspace;
     private final KeyspaceClient reads;
+    private final ScheduledExecutorService timer;
     private final Roster roster;
     private final InstanceDirectory directory;
     private final Set<InstanceScope> outdated = ConcurrentHashMap.newKeySet();
@@ -64,11 +66,13 @@ final class RosterFollower {
     RosterFollower(
             Keyspace keyspace,
             Executor workers,
+            ScheduledExecutorService timer,
             Roster roster,
             InstanceDirectory directory,
             Consumer<Roster.Left> left) {
         this.keyspace = keyspace;
         this.reads = new KeyspaceClient(keyspace);
+        this.timer = timer;
         this.roster = roster;
         this.directory = directory;
         this.left = left;
@@ -195,13 +199,22 @@ final class RosterFollower {
             outdated.add(scope);
             restNanos += RETRY_NANOS;
         }
-        CompletableFuture.delayedExecutor(restNanos, TimeUnit.NANOSECONDS, lane).execute(() -> {
-            resting.remove(scope);
-            refresh();
-        });
+        rest(scope, restNanos);
         if (view != null && wanted)
             roster.replace(new SignalScope(scope.environment(), scope.application()), view)
                     .forEach(left);
         refresh();
+    }
+
+    private void rest(InstanceScope scope, long nanos) {
+        Runnable wake = () -> {
+            resting.remove(scope);
+            refresh();
+        };
+        try {
+            timer.schedule(() -> lane.execute(wake), nanos, TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("event=roster-stopped", e);
+        }
     }
 }

@@ -89,6 +89,7 @@ public final class SignalNode {
         this.follower = new RosterFollower(
                 dependencies.keyspace(),
                 dependencies.workers(),
+                dependencies.timer(),
                 roster,
                 dependencies.instances(),
                 left -> signals.left(left, dependencies.clock().millis()));

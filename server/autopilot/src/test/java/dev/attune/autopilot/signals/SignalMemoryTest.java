@@ -40,6 +40,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -222,7 +223,8 @@ class SignalMemoryTest {
             InstanceDirectory directory = InstanceDirectory.ofSingleNode(keyspace, Clock.systemUTC());
             Roster roster = new Roster(share);
             Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-            RosterFollower follower = new RosterFollower(keyspace, tasks::add, roster, directory, left -> {});
+            RosterFollower follower =
+                    new RosterFollower(keyspace, tasks::add, ForkJoinPool.commonPool(), roster, directory, left -> {});
             IntConsumer connect = i -> directory
                     .local()
                     .joined(Callers.administrator("ada"), InstanceSpec.of("i", "prod", "app" + i), Set.of(), true);

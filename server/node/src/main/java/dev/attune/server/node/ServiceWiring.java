@@ -123,7 +123,8 @@ final class ServiceWiring {
                 () -> core.status().isLeader(),
                 clock,
                 core.host().memory(),
-                autopilot.measuredInstances());
+                autopilot.measuredInstances(),
+                System::nanoTime);
         return new RolloutParts(dependencies, fileServices.pipeline(), files, instances, audit, autopilot.guardCheck());
     }
 

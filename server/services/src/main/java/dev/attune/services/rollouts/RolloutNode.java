@@ -34,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,6 +60,7 @@ public final class RolloutNode implements Voters {
     private final OrderedExecutor lane;
     private final ScheduledExecutorService timer;
     private final BooleanSupplier leading;
+    private final LongSupplier nanoClock;
     private final RolloutMetrics metrics;
     private final MemoryPool memory;
     private final Reservation held;
@@ -88,6 +90,7 @@ public final class RolloutNode implements Voters {
      * @param workers runs the lane
      * @param timer short tasks; must not block
      * @param leading whether this node is the leader
+     * @param nanoClock a monotonic clock, for deadlines
      */
     public record Dependencies(
             Keyspace keyspace,
@@ -96,7 +99,8 @@ public final class RolloutNode implements Voters {
             BooleanSupplier leading,
             Clock clock,
             MemoryBudget memory,
-            MeasuredInstances measured) {
+            MeasuredInstances measured,
+            LongSupplier nanoClock) {
         /** Creates those of a node without metrics. */
         public Dependencies(
                 Keyspace keyspace,
@@ -105,7 +109,7 @@ public final class RolloutNode implements Voters {
                 BooleanSupplier leading,
                 Clock clock,
                 MemoryBudget memory) {
-            this(keyspace, workers, timer, leading, clock, memory, MeasuredInstances.UNKNOWN);
+            this(keyspace, workers, timer, leading, clock, memory, MeasuredInstances.UNKNOWN, System::nanoTime);
         }
     }
 
@@ -115,6 +119,7 @@ public final class RolloutNode implements Voters {
         this.workers = given.workers();
         this.timer = given.timer();
         this.leading = given.leading();
+        this.nanoClock = given.nanoClock();
         this.metrics = metrics;
         this.memory = given.memory().rollouts();
         this.held = memory.reservation();
@@ -228,7 +233,7 @@ public final class RolloutNode implements Voters {
     }
 
     private long readClock() {
-        return clock.read(System.nanoTime() / 1_000_000);
+        return clock.read(nanoClock.getAsLong() / 1_000_000);
     }
 
     private void tick() {

@@ -1,0 +1,88 @@
+package dev.attune.e2e.days;
+
+import dev.attune.model.config.FileContent;
+import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.rollout.Answer;
+import dev.attune.model.rollout.Directive;
+import dev.attune.model.session.ClientFrame;
+import dev.attune.model.signal.LogLine;
+import dev.attune.model.signal.Measurement;
+import dev.attune.rollout.agent.ClientTraits;
+import dev.attune.services.instances.InstanceRegistry;
+import dev.attune.services.rollouts.VoterConnection;
+import dev.attune.services.rollouts.Voters;
+import dev.attune.services.subscribe.SubscriptionMessage;
+import dev.attune.services.subscribe.SubscriptionService;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** The session of one process of the shop. It accepts and applies every value at once. */
+final class ShopSession {
+    private final VirtualLeader leader;
+    private final InstanceSpec spec;
+    private final Consumer<Map<String, String>> application;
+    private final InstanceRegistry.Entry entry;
+    private final VoterConnection voter;
+    private final SubscriptionService.Subscription subscription;
+    private final Queue<SubscriptionMessage> beforeStart = new ArrayDeque<>();
+    private boolean hasStarted;
+    private int updates;
+
+    /** @param application gets the keys of each update */
+    ShopSession(VirtualLeader leader, String id, Consumer<Map<String, String>> application) {
+        this.leader = leader;
+        this.application = application;
+        spec = InstanceSpec.of(id, VirtualLeader.FILE.environment(), VirtualLeader.FILE.application());
+        entry = leader.directory.local().joined(VirtualLeader.OPERATOR, spec, Set.of(), true);
+        voter = new VoterConnection(entry, true);
+        var criteria = new SubscriptionService.Criteria(spec, Set.of(), false, 0, true, null);
+        subscription = voter.start(
+                leader.subscriptions.subscribe(VirtualLeader.OPERATOR, criteria),
+                this::receive,
+                started -> leader.voters.with(new ClientTraits(true, true)).joined(spec, started));
+        hasStarted = true;
+        while (!beforeStart.isEmpty()) receive(beforeStart.remove());
+    }
+
+    private boolean receive(SubscriptionMessage message) {
+        if (!hasStarted) return beforeStart.add(message);
+        if (message instanceof SubscriptionMessage.Directed directed) return voter.offer(respond(directed.directive()));
+        for (FileContent file : message.findDelivered().orElseThrow().update().files()) {
+            updates++;
+            application.accept(Objects.requireNonNull(file.keys()));
+            voter.report(List.of(new ClientFrame.FileState(file.file(), file.release(), true, "")), List.of());
+        }
+        return true;
+    }
+
+    private Answer respond(Directive directive) {
+        boolean hasSwitched = updates > 1;
+        Directive.Subject subject = directive.subject();
+        if (!hasSwitched && subject != null && subject.needsSwitch())
+            return Answer.abstain(directive, Answer.NOT_SWITCHED);
+        Answer.Kind kind = switch (directive.kind()) {
+            case PREPARE, DRY_RUN -> Answer.Kind.ACCEPTED;
+            case STAGE -> Answer.Kind.PREPARED;
+            case COMMIT, RESTART -> Answer.Kind.APPLIED;
+            case CONFIRM -> hasSwitched ? Answer.Kind.APPLIED : Answer.Kind.FAILED;
+            case ABORT, REVERT -> Answer.Kind.REVERTED;
+        };
+        return Answer.to(directive, kind, kind == Answer.Kind.FAILED ? Answer.RESTARTED_UNASKED : "");
+    }
+
+    void report(List<Measurement> measurements, List<LogLine> lines) {
+        leader.metrics.accept(VirtualLeader.OPERATOR, spec, new ClientFrame.Measured(1, measurements, lines));
+    }
+
+    /** Ends the session without a goodbye. */
+    void kill() {
+        subscription.close();
+        entry.left();
+        voter.findSeat().ifPresent(Voters.Seat::left);
+    }
+}

@@ -1,0 +1,266 @@
+package dev.attune.e2e.days;
+
+import dev.attune.access.Principal;
+import dev.attune.access.Role;
+import dev.attune.api.overview.HarmList;
+import dev.attune.api.overview.HistoryPage;
+import dev.attune.config.instance.CrashReport;
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.config.settings.DeliveryDefaults;
+import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.consensus.LogStatus;
+import dev.attune.consensus.MemberId;
+import dev.attune.consensus.Membership;
+import dev.attune.http.RouteTable;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
+import dev.attune.rollout.write.VoterRoster;
+import dev.attune.services.audit.Audit;
+import dev.attune.services.audit.AuditIndex;
+import dev.attune.services.audit.AuditTrail;
+import dev.attune.services.autopilot.Autopilot;
+import dev.attune.services.autopilot.AutopilotProvider;
+import dev.attune.services.autopilot.InstanceMetricSink;
+import dev.attune.services.autopilot.PeerChannel;
+import dev.attune.services.autopilot.TrafficSurvey;
+import dev.attune.services.bake.OpenHarm;
+import dev.attune.services.changes.ChangeService;
+import dev.attune.services.crashes.CrashDetector;
+import dev.attune.services.crashes.LostConnections;
+import dev.attune.services.delivery.CheckedDelivery;
+import dev.attune.services.delivery.ImpatientDelivery;
+import dev.attune.services.instances.InstanceAnnouncer;
+import dev.attune.services.instances.InstanceDirectory;
+import dev.attune.services.instances.InstancePeers;
+import dev.attune.services.instances.Instances;
+import dev.attune.services.instances.VoterPresence;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.pipeline.WritePipeline;
+import dev.attune.services.policies.InstanceReader;
+import dev.attune.services.policies.PolicyTexts;
+import dev.attune.services.publish.FileServices;
+import dev.attune.services.publish.WriteOptions;
+import dev.attune.services.rollouts.RolloutNode;
+import dev.attune.services.rollouts.RolloutParts;
+import dev.attune.services.rollouts.Voters;
+import dev.attune.services.secrets.Secrets;
+import dev.attune.services.settings.SettingsService;
+import dev.attune.services.subscribe.SharedSubscriptions;
+import dev.attune.services.subscribe.SubscriptionService;
+import dev.attune.services.votes.LocalVoters;
+import dev.attune.services.votes.VotePeers;
+import dev.attune.services.votes.VoterCensus;
+import dev.attune.signals.series.Steps;
+import dev.attune.workflows.bake.BakeRunner;
+import dev.attune.workflows.bake.HarmService;
+import dev.attune.workflows.history.HistoryQuery;
+import dev.attune.workflows.history.HistoryService;
+import dev.attune.workflows.history.UndoService;
+import dev.attune.workflows.history.WriteFeed;
+import dev.attune.workflows.history.WriteLabels;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** A single node without listeners and disks, wired as the product wires it. The environment of the shop is protected, with the defaults. */
+final class VirtualLeader implements VotePeers, VoterCensus.Members, PeerChannel {
+    static final Coordinate FILE = new Coordinate("prod", "shop", "default", "app.properties");
+    static final Principal OPERATOR = administrator("operator");
+
+    private static final MemberId SELF = new MemberId("n1");
+    private static final LogStatus LEADING =
+            new LogStatus(SELF, LogStatus.Role.LEADER, Optional.of(SELF), 1, 1, 1, 1, 1, Membership.voters(SELF));
+    private static final PolicyTexts POLICIES = new PolicyTexts();
+    // A node runs most tasks every second, but they have news only once in a metric step.
+    private static final long ROUND_SECONDS = 5;
+
+    final SubscriptionService subscriptions;
+    final InstanceDirectory directory;
+    final Voters voters;
+    final InstanceMetricSink metrics;
+
+    private final VirtualTime time;
+    private final InlineKeyspace keyspace = new InlineKeyspace();
+    private final KeyspaceClient store = new KeyspaceClient(keyspace);
+    private final MemoryBudget memory = MemoryBudget.ofHeap();
+    private final LocalVoters local = new LocalVoters(memory.rollouts());
+    private final AuditIndex index = WriteLabels.createIndex();
+    private final Clock clock;
+    private final Audit audit;
+    private final VoterCensus census;
+    private final FileServices files;
+    private final Autopilot autopilot;
+
+    VirtualLeader(VirtualTime time, String content) {
+        this.time = time;
+        clock = time.clock();
+        audit = new Audit(clock);
+        directory = new InstanceDirectory(
+                new Instances(SELF.value(), clock, memory), InstancePeers.NONE, keyspace, time.workers(), memory);
+        census = new VoterCensus(
+                SELF.value(),
+                this,
+                scope -> local.findPresence(scope) != VoterPresence.NONE,
+                time.workers(),
+                this::readNanos);
+        census.tick();
+        InstanceReader instances = (environment, application, level) ->
+                directory.list(environment, application, level).join();
+        CheckedDelivery delivery = ImpatientDelivery.create(
+                new CheckedDelivery.Dependencies(keyspace, keyspace::keepAlive, directory, audit, memory, this::survey),
+                local,
+                this);
+        files = FileServices.create(keyspace, clock, Secrets.none(), POLICIES, instances, delivery);
+        autopilot = AutopilotProvider.load()
+                .create(
+                        new AutopilotProvider.Host(
+                                time.workers(), time.timer(), () -> LEADING, this, memory, clock, Steps.DEFAULT),
+                        new AutopilotProvider.Sources(keyspace, files, POLICIES, directory, instances));
+        metrics = autopilot.metricSink();
+        subscriptions = new SharedSubscriptions(keyspace, time.workers(), Secrets.none(), memory);
+        LostConnections lost = new LostConnections(clock);
+        voters = lost.inFrontOf(local.inFrontOf(startRollouts().voters()));
+        every(ROUND_SECONDS, delivery::adoptAbandonedWrites);
+        every(
+                CrashDetector.ROUND_SECONDS,
+                new CrashDetector(store, directory, lost, _ -> List.of(), () -> false, clock)::runRound);
+        var announcer =
+                new InstanceAnnouncer(directory.local(), local::findPresence, keyspace, keyspace, false, time::millis);
+        every(1, () -> announcer.tick().join());
+
+        files.publisher().publish(OPERATOR, FILE, Bytes.utf8(content), WriteOptions.because(""));
+        var protection = new DeliveryDefaults(null, 2, true, Map.of());
+        new SettingsService(store, audit)
+                .updateEnvironment(
+                        OPERATOR,
+                        FILE.environment(),
+                        _ -> new EnvironmentSettings(0, null, 0, 0, null, false, protection, null, null, null));
+    }
+
+    private RolloutParts startRollouts() {
+        WritePipeline pipeline = files.pipeline();
+        var node = new RolloutNode.Dependencies(
+                keyspace,
+                time.workers(),
+                time.timer(),
+                () -> true,
+                clock,
+                memory,
+                autopilot.measuredInstances(),
+                this::readNanos);
+        RolloutParts rollouts =
+                new RolloutParts(node, pipeline, files.reader(), directory, audit, autopilot.guardCheck());
+        Autopilot.Engine engine = autopilot.createEngine(rollouts);
+        ChangeService changes = new ChangeService(store, pipeline, rollouts.service(), audit, clock);
+        UndoService undo = new UndoService(store, pipeline, changes, rollouts.rollouts(), audit, index);
+        every(
+                ROUND_SECONDS,
+                new BakeRunner(
+                        store,
+                        autopilot.traffic(),
+                        new WriteFeed(pipeline.rolloutIndex()),
+                        undo,
+                        engine.tuningSteps(),
+                        clock)::runRound);
+        every(ROUND_SECONDS, new AuditTrail(store, audit, index)::seal);
+        RouteTable routes = new RouteTable();
+        rollouts.mount(routes);
+        engine.start(
+                routes,
+                (seconds, name, task) ->
+                        every(name.equals("canary-analysis") ? seconds : Math.max(seconds, ROUND_SECONDS), task));
+        return rollouts;
+    }
+
+    private void every(long seconds, Runnable task) {
+        time.every(TimeUnit.SECONDS.toMillis(seconds), task);
+    }
+
+    private long readNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(time.millis());
+    }
+
+    private TrafficSurvey survey() {
+        return autopilot.survey();
+    }
+
+    private static Principal administrator(String name) {
+        return new Principal(name, Optional.of(Role.ADMIN), name);
+    }
+
+    long revision() {
+        return keyspace.revision();
+    }
+
+    /** Sets a key, as {@code attune set} does. Fails with {@code OVERLOADED} while the write has to wait. */
+    void set(String author, String key, String value) {
+        files.publisher().set(administrator(author), FILE, key, value, WriteOptions.because(""));
+    }
+
+    List<HistoryPage.Write> listWrites() {
+        return new HistoryService(store, files.pipeline().rolloutIndex(), index, clock)
+                .list(OPERATOR, new HistoryQuery(FILE.environment(), FILE.application(), "", "", 0, Long.MAX_VALUE, 20))
+                .writes();
+    }
+
+    Optional<HarmList.Entry> findHarm() {
+        return new HarmService(store)
+                .list(OPERATOR, FILE.environment(), "").findings().stream().findFirst();
+    }
+
+    /** Returns what the doctor says about harm; empty for nothing. */
+    String describeHarm() {
+        return new OpenHarm(store)
+                .find(time.millis()).stream()
+                        .map(each ->
+                                each.finding().what() + " " + each.finding().next())
+                        .collect(Collectors.joining());
+    }
+
+    Optional<CrashReport> findCrash() {
+        return store.one(CrashReport.key(new InstanceScope(FILE.environment(), FILE.application())), ReadLevel.STALE)
+                .map(stored -> CrashReport.decode(stored.value()));
+    }
+
+    @Override
+    public CompletableFuture<VoterRoster> readRoster(InstanceScope scope) {
+        return directory.readRoster(scope).thenApply(census::complete);
+    }
+
+    @Override
+    public VoterCensus census() {
+        return census;
+    }
+
+    @Override
+    public Set<String> listAsked() {
+        return Set.of(SELF.value());
+    }
+
+    @Override
+    public CompletableFuture<Bytes> callVoters(String node, Bytes request) {
+        return InstancePeers.NONE.call(node, request);
+    }
+
+    @Override
+    public CompletableFuture<Bytes> callCensus(String member, Bytes request) {
+        return InstancePeers.NONE.call(member, request);
+    }
+
+    @Override
+    public CompletableFuture<byte[]> call(MemberId node, byte[] request, Duration timeout) {
+        return InstancePeers.NONE.call(node.value(), Bytes.wrap(request)).thenApply(Bytes::unsafeArray);
+    }
+
+    @Override
+    public void serve(Function<byte[], CompletableFuture<byte[]>> handler) {}
+}

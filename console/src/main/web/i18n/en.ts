@@ -187,7 +187,7 @@ export const en = {
     ABORTED: "Refused",
     ROLLED_BACK: "Rolled back",
   },
-  connectActuator: "Keep Actuator: without its metrics, Attune cannot see that a write breaks requests.",
+  connectActuator: "Keep Actuator: with its metrics, Attune also sees failing listeners and outgoing calls.",
   connectInstall:
     "The libraries are not on Maven Central. Unless your Maven repository has them, copy the folder “repository” of Attune’s archive into ~/.m2, or run this in a checkout:",
   connectHelp: "The application needs a token in ATTUNE_TOKEN to read its files and secrets, and to report metrics.",

@@ -185,7 +185,7 @@ export const zh: Words = {
     ABORTED: "已拒绝",
     ROLLED_BACK: "已回滚",
   },
-  connectActuator: "请保留 Actuator：没有它的指标，Attune 无法发现写入导致请求失败。",
+  connectActuator: "请保留 Actuator：有了它的指标，Attune 还能发现失败的监听器和对外调用。",
   connectInstall:
     "这些库未发布到 Maven Central。如果你的 Maven 仓库中没有，请把 Attune 压缩包中的 repository 目录复制到 ~/.m2，或在源码目录中运行：",
   connectHelp: "应用需要在 ATTUNE_TOKEN 中提供令牌，用于读取配置和密文并上报指标。",

@@ -4,9 +4,11 @@ import static dev.attune.spring.adapter.support.FilterProxies.findMethod;
 import static dev.attune.spring.adapter.support.FilterProxies.invoke;
 
 import dev.attune.client.signal.SignalSource;
+import dev.attune.client.signal.Signals;
 import dev.attune.model.signal.Measurement;
 import dev.attune.spring.adapter.support.FilterProxies;
 import dev.attune.spring.adapter.support.FilterProxies.Handler;
+import dev.attune.spring.signal.RequestTimer.Timing;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -14,7 +16,9 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -33,10 +37,16 @@ public final class RequestGauge implements SignalSource, BeanFactoryPostProcesso
     private final ApplicationContext context;
     // Weak, so that a request that the server drops without any callback ends with its garbage collection.
     private final Set<Object> inProgress = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    private final RequestTimer timer = new RequestTimer();
     private volatile boolean counting;
 
     public RequestGauge(ApplicationContext context) {
         this.context = context;
+    }
+
+    /** Also reports the outcome and duration of each request, for an application in which nothing else does. */
+    public void timeRequests(Signals signals) {
+        timer.reportTo(signals);
     }
 
     @Override
@@ -77,14 +87,20 @@ public final class RequestGauge implements SignalSource, BeanFactoryPostProcesso
         Method next = findMethod(loader, api + "FilterChain", "doFilter");
         Method isAsyncStarted = findMethod(loader, api + "ServletRequest", "isAsyncStarted");
         AsyncCompletion completion = new AsyncCompletion(api, loader);
+        BiFunction<Object, Object, Timing> timings = timer.forServlets(api, loader);
         return arguments -> {
             Runnable end = begin();
+            Timing timing = timings.apply(arguments[0], arguments[1]);
             boolean continues = false;
             try {
                 invoke(next, arguments[2], arguments[0], arguments[1]);
                 continues = Boolean.TRUE.equals(isAsyncStarted.invoke(arguments[0]));
+                if (!continues) timing.end(null);
+            } catch (Throwable failure) {
+                timing.end(failure);
+                throw failure;
             } finally {
-                if (continues) completion.endLater(arguments[0], end);
+                if (continues) completion.endLater(arguments[0], end, timing);
                 else end.run();
             }
             return null;
@@ -105,23 +121,26 @@ public final class RequestGauge implements SignalSource, BeanFactoryPostProcesso
             addListener = ClassUtils.getMethod(ofRequest.getReturnType(), "addListener", listenerType);
         }
 
-        void endLater(Object request, Runnable end) {
+        void endLater(Object request, Runnable end, Timing timing) {
             Object listener = Proxy.newProxyInstance(
                     listenerType.getClassLoader(), new Class<?>[] {listenerType}, (proxy, method, arguments) -> {
                         if (method.getDeclaringClass() == Object.class) return method.invoke(end, arguments);
                         // Each asynchronous cycle begins without listeners.
-                        if (method.getName().equals("onStartAsync")) listen(ofEvent, arguments[0], proxy, end);
+                        if (method.getName().equals("onStartAsync")) listen(ofEvent, arguments[0], proxy, end, timing);
                         else end.run();
+                        // After a timeout or an error, the status is not final yet.
+                        if (method.getName().equals("onComplete")) timing.end(null);
                         return null;
                     });
-            listen(ofRequest, request, listener, end);
+            listen(ofRequest, request, listener, end, timing);
         }
 
-        private void listen(Method getAsyncContext, Object owner, Object listener, Runnable end) {
+        private void listen(Method getAsyncContext, Object owner, Object listener, Runnable end, Timing timing) {
             try {
                 addListener.invoke(getAsyncContext.invoke(owner), listener);
             } catch (ReflectiveOperationException | RuntimeException completedMeanwhile) {
                 end.run();
+                timing.end(null);
             }
         }
     }
@@ -135,6 +154,8 @@ public final class RequestGauge implements SignalSource, BeanFactoryPostProcesso
         Class<?> publisherType = subscribe.getDeclaringClass();
         Method fromDirect = ClassUtils.getMethod(next.getReturnType(), "fromDirect", publisherType);
         Method doFinally = ClassUtils.getMethod(next.getReturnType(), "doFinally", Consumer.class);
+        Method doOnCancel = ClassUtils.getMethod(next.getReturnType(), "doOnCancel", Runnable.class);
+        Function<Object, Timing> timings = timer.forWebFlux(loader);
         return arguments -> {
             Object completion = invoke(next, arguments[1], arguments[0]);
             // The exchange of a WebSocket lasts as long as its connection.
@@ -143,12 +164,16 @@ public final class RequestGauge implements SignalSource, BeanFactoryPostProcesso
             InvocationHandler publisher = (proxy, method, subscriber) -> {
                 if (method.getDeclaringClass() == Object.class) return method.invoke(completion, subscriber);
                 Runnable end = begin();
+                Timing timing = timings.apply(arguments[0]);
                 Consumer<Object> onEnd = signal -> end.run();
+                Runnable onCancel = () -> timing.end(null);
                 try {
-                    return invoke(subscribe, doFinally.invoke(completion, onEnd), subscriber);
+                    return invoke(
+                            subscribe, doFinally.invoke(doOnCancel.invoke(completion, onCancel), onEnd), subscriber);
                 } catch (Throwable fatal) {
                     // Reactor throws a LinkageError, for example, instead of signalling it.
                     end.run();
+                    timing.end(fatal);
                     throw fatal;
                 }
             };

@@ -452,6 +452,13 @@ class ServletAdaptersTest {
     }
 
     @Test
+    void feign_reportsItsCalls() {
+        app.bean(AdapterApplication.Stock.class).query().close();
+
+        awaitTrue(() -> app.listReceivedMetrics().contains("attune_feign_client_seconds"));
+    }
+
+    @Test
     void feign_sendsRequestsWithTheNewTimeouts() {
         AdapterApplication.Stock stock = app.bean(AdapterApplication.Stock.class);
         app.releaseLive(FEIGN + "default.connect-timeout=700", FEIGN + "stock.read-timeout=900");

@@ -2,8 +2,10 @@ package dev.attune.spring.adapter.real;
 
 import static dev.attune.spring.adapter.real.RunningApplication.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.signal.SignalSource;
+import dev.attune.client.signal.Signals;
 import dev.attune.model.signal.Measurement;
 import dev.attune.spring.adapter.real.RunningApplication.Web;
 import dev.attune.spring.restart.ReadinessGauge;
@@ -18,13 +20,18 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,10 +43,13 @@ import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.web.reactive.function.server.RouterFunction;
+import org.springframework.web.reactive.function.server.RouterFunctions;
+import org.springframework.web.reactive.function.server.ServerResponse;
 import org.springframework.web.server.WebFilter;
 import reactor.core.publisher.Mono;
 
-/** The gauges of readiness and of requests in progress, on real web servers. */
+/** What the starter measures itself, on real web servers and without Actuator. */
 @Tag("full")
 class WebGaugesTest {
     private static final int SECURITY_FILTER_ORDER = -100;
@@ -106,6 +116,13 @@ class WebGaugesTest {
         }
 
         @Bean
+        RouterFunction<ServerResponse> cards() {
+            return RouterFunctions.route()
+                    .GET("/cards/{id}", _ -> Mono.error(new IllegalStateException("broken")))
+                    .build();
+        }
+
+        @Bean
         WebFilter webFilter() {
             return (exchange, chain) -> switch (exchange.getRequest().getPath().value()) {
                 case "/blocks" -> Mono.justOrEmpty(pause().join());
@@ -121,11 +138,13 @@ class WebGaugesTest {
     @EnumSource(names = {"TOMCAT", "JETTY"})
     void servletRequests_countUntilTheyEnd(Web web) throws Exception {
         try (RunningApplication application = new RunningApplication(Application.class, web, "")) {
+            Callable<Map<String, Double>> outcomes = followOutcomes(application);
             assertCountedWhileWaiting(application, "/blocks", 1);
             assertCountedWhileWaiting(application, "/waits", 1);
             assertCountedWhileWaiting(application, "/waits-twice", 2);
             for (String path : List.of("/times-out", "/completes-at-once", "/sends-error", "/throws", "/throws-async"))
                 assertEnds(application, path);
+            await().until(outcomes, Map.of("UNKNOWN 200", 4.0, "UNKNOWN 500", 3.0, "UNKNOWN 503", 1.0)::equals);
 
             Socket client = sendRaw(application, "/waits", "");
             Runnable resume = application.bean(Application.class).waiting.take();
@@ -140,9 +159,11 @@ class WebGaugesTest {
     @Test
     void gatewayExchanges_countUntilTheyEndOrAreCancelled() throws Exception {
         try (RunningApplication application = new RunningApplication(Application.class, Web.GATEWAY, "")) {
+            Callable<Map<String, Double>> outcomes = followOutcomes(application);
             assertCountedWhileWaiting(application, "/blocks", 1);
             assertCountedWhileWaiting(application, "/waits", 1);
-            for (String path : List.of("/throws", "/throws-fatal", "/missing")) assertEnds(application, path);
+            for (String path : List.of("/throws", "/throws-fatal", "/missing", "/cards/7"))
+                assertEnds(application, path);
 
             Socket webSocket = sendRaw(application, "/waits", "Upgrade: websocket\r\n");
             Socket client = sendRaw(application, "/waits", "");
@@ -151,6 +172,18 @@ class WebGaugesTest {
             client.close();
             webSocket.close();
             awaitNoRequests(application);
+            Map<String, Double> expected = Map.of(
+                    "UNKNOWN 200",
+                    2.0,
+                    "/** 404",
+                    1.0,
+                    "UNKNOWN 500",
+                    2.0,
+                    "UNKNOWN UNKNOWN",
+                    1.0,
+                    "/cards/{id} 500",
+                    1.0);
+            await().until(outcomes, expected::equals);
 
             assertStopIsNotUnready(application);
         }
@@ -162,6 +195,26 @@ class WebGaugesTest {
             awaitTrue(() -> application.listReceivedMetrics().contains("attune_instance_ready"));
             assertThat(read(application.bean(RequestGauge.class))).isEmpty();
         }
+    }
+
+    /** Checks that a request reaches the server, and returns the reader of the later ones by their route and status. */
+    private static Callable<Map<String, Double>> followOutcomes(RunningApplication application) throws Exception {
+        assertEnds(application, "/first");
+        awaitTrue(() -> application.listReceivedMetrics().contains("http_server_requests_seconds"));
+        Map<String, Double> counts = new ConcurrentHashMap<>();
+        Signals.Voice voice = (report, _) -> {
+            for (Measurement each : report)
+                for (double count : ((Measurement.Histogram) each.value()).counts())
+                    counts.merge(each.labels().get("uri") + " " + each.labels().get("status"), count, Double::sum);
+            return true;
+        };
+        Signals signals = new Signals(voice, Runnable::run, Duration.ofSeconds(1));
+        application.bean(RequestGauge.class).timeRequests(signals);
+        AtomicLong nanos = new AtomicLong();
+        return () -> {
+            signals.tick(nanos.addAndGet(Duration.ofSeconds(1).toNanos()));
+            return counts;
+        };
     }
 
     private static void assertCountedWhileWaiting(RunningApplication application, String path, int waits)

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The releases after which most instances of an application died.
+ * The releases after which most instances of an application died, or one died twice.
  *
  * @param suspect the earliest of them; any of them can be the cause
  * @param times the time of each write, in epoch milliseconds

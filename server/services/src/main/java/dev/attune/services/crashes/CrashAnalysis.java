@@ -97,12 +97,17 @@ final class CrashAnalysis {
         return toReport(since, any -> tally, comparison);
     }
 
-    /** Explains the crashes of most instances, although their new processes run. One death alone can have any cause. */
+    /** Explains one crash of most instances, or two of any, although their new processes run. One death alone can have any cause. */
     Optional<CrashReport> explainRestarts(RecentWrites recent, long sinceMillis, List<Start> starts) {
         List<Loss> restarted = RestartedProcesses.list(deaths, starts).stream()
                 .filter(each -> !hasReconnected(each, starts))
                 .toList();
-        return toReport(listSuspects(recent, sinceMillis), each -> countRestarted(each, restarted), null)
+        List<Suspect> suspects = listSuspects(recent, sinceMillis);
+        return toReport(suspects, each -> countRestarted(each, restarted), null)
+                .or(() -> suspects.stream()
+                        .map(each -> toReport(each, countRepeated(each, restarted), null))
+                        .filter(each -> each.died() > 0)
+                        .reduce(CrashReport::merge))
                 .map(CrashReport::markRestarted);
     }
 
@@ -123,6 +128,20 @@ final class CrashAnalysis {
                         && !CrashTally.mayBeJob(each))
                 .count();
         return new CrashTally(died > 1 ? died : 0, Math.max(died, alive.size()), true);
+    }
+
+    /** Counts the processes that have died with the release, and whose successors have died much younger. An older crash loop keeps its pace. */
+    private CrashTally countRepeated(Suspect suspect, List<Loss> restarted) {
+        long reached = suspect.reachedMillis();
+        int died = (int) restarted.stream()
+                .filter(first -> first.connectedMillis() <= reached
+                        && first.lostMillis() >= reached
+                        && first.overlays().contains(suspect.file().cluster())
+                        && RestartedProcesses.listSuccessors(first, restarted).stream()
+                                .anyMatch(next -> !first.newProcess()
+                                        || GoodStarts.outlasts(first.uptimeMillis(), next.uptimeMillis())))
+                .count();
+        return new CrashTally(died, Math.max(died, alive.size()), true);
     }
 
     /** Returns the median of the processes that died young; 0 without any. */
@@ -211,17 +230,20 @@ final class CrashAnalysis {
         List<CrashReport> reports = new ArrayList<>();
         for (Suspect each : suspects) {
             CrashTally tally = count.apply(each);
-            if (tally.isAlarming())
-                reports.add(new CrashReport(
-                        application.application(),
-                        each,
-                        List.of(each.timeMillis()),
-                        tally.died(),
-                        tally.instances(),
-                        Objects.requireNonNull(files.get(each.file())).stable(),
-                        comparison,
-                        false));
+            if (tally.isAlarming()) reports.add(toReport(each, tally, comparison));
         }
         return reports.stream().reduce(CrashReport::merge);
+    }
+
+    private CrashReport toReport(Suspect suspect, CrashTally tally, CrashReport.@Nullable SinceStart comparison) {
+        return new CrashReport(
+                application.application(),
+                suspect,
+                List.of(suspect.timeMillis()),
+                tally.died(),
+                tally.instances(),
+                Objects.requireNonNull(files.get(suspect.file())).stable(),
+                comparison,
+                false);
     }
 }

@@ -43,8 +43,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores a {@link CrashReport} when most instances of an application stay dead after a release, or crash and are restarted. Each node examines the applications of which it
- * has lost connections, and records the starts of its instances. Not thread-safe; blocks.
+ * Stores a {@link CrashReport} when most instances of an application stay dead after a release or crash and are restarted, or when one crashes twice.
+ * Each node examines the applications of which it has lost connections, and records the starts of its instances. Not thread-safe; blocks.
  */
 public final class CrashDetector {
     /** The time between two calls of {@link #runRound}. */
@@ -143,8 +143,15 @@ public final class CrashDetector {
         // This spares listing a large fleet that has lost a few connections, or has reconnected.
         int voters = countVoters(application);
         boolean mayStayDead = losses.size() > voters;
-        List<Start> newProcesses = 2 * losses.size() > voters ? collectStarts(application, losses) : List.of();
-        if (!mayStayDead && 2 * RestartedProcesses.list(losses, newProcesses).size() <= voters) return Optional.empty();
+        boolean mayRepeat = losses.size() > 1 && losses.stream().anyMatch(Loss::endsAStart);
+        List<Start> newProcesses =
+                mayRepeat || 2 * losses.size() > voters ? collectStarts(application, losses) : List.of();
+        List<Loss> restarted = RestartedProcesses.list(losses, newProcesses);
+        if (!mayStayDead
+                && 2 * restarted.size() <= voters
+                && restarted.stream()
+                        .allMatch(each -> RestartedProcesses.listSuccessors(each, restarted)
+                                .isEmpty())) return Optional.empty();
         FleetView<List<InstanceRecord>> fleet = Futures.await(
                 directory.list(application.environment(), application.application(), ReadLevel.LINEARIZABLE));
         if (fleet.unknown() > 0) return Optional.empty();

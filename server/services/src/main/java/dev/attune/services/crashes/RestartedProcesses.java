@@ -38,6 +38,17 @@ final class RestartedProcesses {
         return restarted;
     }
 
+    /** Returns the deaths of the processes that have started in the place of a lost one. Jobs follow each other too, so they do not count. */
+    static List<Loss> listSuccessors(Loss first, List<Loss> losses) {
+        return losses.stream()
+                .filter(each -> each.newProcess()
+                        && each.connectedMillis() >= first.lostMillis()
+                        && !each.equals(first)
+                        && !CrashTally.mayBeJob(each)
+                        && toPlace(each.toStart()).equals(toPlace(first.toStart())))
+                .toList();
+    }
+
     private static List<String> toPlace(Start start) {
         return List.of(PROCESS_ID.matcher(start.instance()).replaceFirst(""), start.version());
     }

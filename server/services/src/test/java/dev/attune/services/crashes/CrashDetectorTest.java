@@ -48,6 +48,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -430,6 +431,67 @@ final class CrashDetectorTest {
         connect(newIds, count, newProcess);
 
         assertThat(pass(120)).isEmpty();
+    }
+
+    /** Ends the process on one host, which a new one follows after five seconds. */
+    private Connection restart(Connection process, Consumer<Connection> end, String newId) {
+        end.accept(process);
+        pass(5);
+        return connect(newId, 1, true).getFirst();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"150,host-1", "150,host-2", "900,host-1"})
+    void processThatDiesTwiceWithAValue_isReportedAsRestarted(int secondsBefore, String newId) {
+        fleet.forEach(Connection::depart);
+        fleet = connect("host-1", 5, true);
+        pass(secondsBefore);
+        long fatal = files.set(ADMIN, SHARED, "mb", "9999", WHY).revision();
+        pass(150);
+        Connection second = restart(fleet.getFirst(), Connection::lose, newId);
+        assertThat(pass(150)).isEmpty();
+
+        restart(second, Connection::lose, newId);
+
+        assertThat(pass(45)).singleElement().satisfies(each -> {
+            assertThat(each.died()).isEqualTo(1);
+            assertThat(each.undo()).isEqualTo("attune rollback prod --write " + fatal);
+        });
+        assertThat(isReportedAsRestarted()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true"})
+    void twoRestarts_ofWhichOneIsOrderly_areNoCrash(boolean isFirstOrderly, boolean isSecondOrderly) {
+        writeToSettledHosts();
+        Connection second = restart(fleet.getFirst(), isFirstOrderly ? Connection::depart : Connection::lose, "host-1");
+        pass(100);
+        restart(second, isSecondOrderly ? Connection::depart : Connection::lose, "host-1");
+
+        assertThat(pass(120)).isEmpty();
+    }
+
+    @Test
+    void twoProcessesOfAHost_thatDieOnceEach_areNoCrash() {
+        writeToSettledHosts();
+        restart(fleet.get(0), Connection::lose, "host-2");
+        pass(100);
+        restart(fleet.get(1), Connection::lose, "host-3");
+
+        assertThat(pass(120)).isEmpty();
+    }
+
+    @Test
+    void processThatKeptDyingBeforeTheWrite_isNotBlamedOnIt() {
+        writeToSettledHosts();
+        pass(900);
+        Connection process = fleet.getFirst();
+        for (int i = 0; i < 6; i++) {
+            process = restart(process, Connection::lose, "host-1");
+            pass(100);
+            if (i == 2) files.set(ADMIN, SHARED, "mb", "2", WHY);
+            assertThat(pass(50)).isEmpty();
+        }
     }
 
     @Test

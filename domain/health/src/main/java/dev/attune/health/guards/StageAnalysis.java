@@ -23,8 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /**
@@ -42,32 +40,19 @@ public record StageAnalysis(
         Disturbances disturbances,
         long nowMillis) {
     private static final int POINT_STEPS_MAX = 6;
-    private static final Pattern DURATION = Pattern.compile("(\\d+(?:\\.\\d+)?)(s|m|h)\\b");
 
     /** Returns the distance between two points of a guard: its longest window, so that points overlap little. */
     public static long pointMillis(GuardSpec guard, Steps steps) {
         if (!(guard instanceof GuardSpec.Level level)) return steps.millis();
-        long window = longestWindowMillis(level.expression().text());
+        long window = level.expression().longestWindowMillis();
         return Math.max(steps.millis(), Math.min(steps.times(POINT_STEPS_MAX), window));
     }
 
     /** Returns how far the first value of a guard after a change reaches back to before the change. */
     static long lookBackMillis(GuardSpec guard, Steps steps) {
-        if (guard instanceof GuardSpec.PromQl promQl)
-            return longestWindowMillis(promQl.query().text());
+        if (guard instanceof GuardSpec.PromQl promQl) return promQl.query().longestWindowMillis();
         if (!(guard instanceof GuardSpec.Level level)) return 0;
         return Math.max(0, level.expression().longestWindowMillis() - pointMillis(guard, steps));
-    }
-
-    private static long longestWindowMillis(String expression) {
-        long longest = 0;
-        Matcher durations = DURATION.matcher(expression);
-        while (durations.find()) {
-            double seconds = Double.parseDouble(durations.group(1))
-                    * (durations.group(2).equals("m") ? 60 : durations.group(2).equals("h") ? 3_600 : 1);
-            longest = Math.max(longest, (long) (seconds * 1_000));
-        }
-        return longest;
     }
 
     /**

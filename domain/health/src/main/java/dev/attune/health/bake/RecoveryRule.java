@@ -46,7 +46,7 @@ final class RecoveryRule {
                         > now.total().all();
         return (mostFail && !reference.covers(Period.ALL))
                 || new HarmRule(reference, steps).showsSymptom(now)
-                || OtherWorkRule.findOnAll(reference, steps).isPresent();
+                || new HarmRule(reference, steps).findOnOtherWork().isPresent();
     }
 
     /** Returns whether the last minute shows the harm on several instances. */

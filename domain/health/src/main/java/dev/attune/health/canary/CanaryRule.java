@@ -1,8 +1,11 @@
 package dev.attune.health.canary;
 
 import dev.attune.health.bake.HarmRule;
+import dev.attune.health.compare.Comparison;
 import dev.attune.health.compare.Found;
 import dev.attune.health.compare.Harm;
+import dev.attune.health.compare.Observed;
+import dev.attune.health.compare.Thresholds;
 import dev.attune.health.guards.CanaryCondition;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
@@ -12,6 +15,7 @@ import dev.attune.health.work.Work;
 import dev.attune.health.work.WorkKind;
 import dev.attune.health.work.WorkProgress;
 import dev.attune.signals.statistic.ExactShares;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -99,8 +103,8 @@ public final class CanaryRule {
 
     /** Returns gross failures that the canaries have had in each of their last reports. After earlier bursts, the guards need minutes for them. */
     Optional<Harm> findLastingFailures() {
-        GrossHarm gross = new GrossHarm(reference);
-        return findLasting(period -> gross.findOn(canaries, period)
+
+        return findLasting(period -> findGross(canaries, period)
                         .filter(each -> each.symptom() == Symptom.FAILS && each.kind() == WorkKind.REQUESTS))
                 .filter(any -> findExcessFailures().isPresent());
     }
@@ -119,10 +123,15 @@ public final class CanaryRule {
 
     /** Only the whole application has routes, which tell slowness from another mix of requests. */
     private Optional<Harm> findOnOthers(Period period) {
-        GrossHarm gross = new GrossHarm(reference);
-        return gross.findOn(others, period)
+
+        return findGross(others, period)
                 .filter(each -> each.symptom() != Symptom.SLOWS
-                        || gross.findOnAll(period).isPresent());
+                        || Comparison.findClearest(Observed.of(List.of(period)), reference, Thresholds.GROSS)
+                                .isPresent());
+    }
+
+    private Optional<Harm> findGross(Collection<String> instances, Period period) {
+        return Comparison.findClearest(Observed.on(instances, List.of(period)), reference, Thresholds.GROSS);
     }
 
     /** Returns whether gross harm began within two reports, has not ended, and is confined to the canaries. */
@@ -130,15 +139,15 @@ public final class CanaryRule {
         int perReport = reference.stepsPerReport();
         int promptSteps = PROMPT_REPORTS + perReport - 1;
         if (promptSteps > PROMPT_STEPS_MAX || steps.size() < promptSteps || others.isEmpty()) return false;
-        GrossHarm gross = new GrossHarm(reference);
+
         Period first = Period.sum(steps.subList(0, promptSteps));
         Period last = Period.sumNewest(steps, perReport);
-        return gross.findOn(canaries, first)
+        return findGross(canaries, first)
                         .filter(each ->
                                 each.count() >= PROMPT_WORK_MIN || each.symptom() == Symptom.UNREADY || hangs(first))
                         .isPresent()
-                && (gross.findOn(canaries, last).isPresent() || countWork(last) < PROMPT_WORK_MIN)
-                && gross.findOn(others, all).isEmpty();
+                && (findGross(canaries, last).isPresent() || countWork(last) < PROMPT_WORK_MIN)
+                && findGross(others, all).isEmpty();
     }
 
     /** Returns whether work is stuck on the canaries. */
@@ -195,7 +204,7 @@ public final class CanaryRule {
 
     /** Returns whether the canaries show gross harm, however little work they have had. */
     boolean looksHarmed() {
-        return new GrossHarm(reference).findOn(canaries, all).isPresent();
+        return findGross(canaries, all).isPresent();
     }
 
     /** Returns whether the work that the canaries lack has just not arrived. */

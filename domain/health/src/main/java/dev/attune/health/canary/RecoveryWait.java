@@ -1,8 +1,12 @@
 package dev.attune.health.canary;
 
+import dev.attune.health.compare.Comparison;
 import dev.attune.health.compare.Harm;
+import dev.attune.health.compare.Observed;
+import dev.attune.health.compare.Thresholds;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
+import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import java.util.Collection;
 import java.util.List;
@@ -23,6 +27,7 @@ record RecoveryWait(Reference before, List<Period> steps) {
     private static final int GAP_STEPS_MIN = 2;
     // In a large fleet, some instance always looks sick.
     private static final int INSTANCES_PER_TOLERATED = 10;
+    private static final Thresholds OF_WORK = Thresholds.GROSS.only(each -> each.symptom() != Symptom.UNREADY);
 
     /** Returns whether the instances have reported for long enough. */
     boolean isDue() {
@@ -47,7 +52,7 @@ record RecoveryWait(Reference before, List<Period> steps) {
     Optional<String> findOnOthers() {
         List<String> names = Period.sumNewest(steps, countSteps()).instances().names();
         return listWindows()
-                .flatMap(each -> new GrossHarm(before).findOnAll(each).stream())
+                .flatMap(each -> Comparison.findClearest(Observed.of(List.of(each)), before, OF_WORK).stream())
                 .map(Harm::describe)
                 .findFirst()
                 .or(() -> names.stream()
@@ -82,7 +87,9 @@ record RecoveryWait(Reference before, List<Period> steps) {
 
     private Optional<String> findOn(String instance) {
         return listWindows()
-                .flatMap(each -> new GrossHarm(before).findOn(List.of(instance), each).stream())
+                .flatMap(each ->
+                        Comparison.findClearest(Observed.on(List.of(instance), List.of(each)), before, Thresholds.GROSS)
+                                .stream())
                 .map(each -> "on " + instance + ", " + each.describe())
                 .findFirst();
     }

@@ -87,6 +87,10 @@ public record Harm(
         return mayBeIdleness() || mayBeRetries;
     }
 
+    Harm markRetries() {
+        return new Harm(symptom, subject, instances, before, after, count, false, kind, true);
+    }
+
     public Harm limitTo(List<String> names) {
         return new Harm(symptom, subject, names, before, after, count, false, kind, mayBeRetries);
     }
@@ -125,9 +129,12 @@ public record Harm(
             case REJECTS -> formatShare(after) + " of " + requests + " got 4xx responses" + shares;
             case REDIRECTS -> formatShare(after) + " of " + requests + " were redirected" + shares;
             case SILENT ->
-                subject.isEmpty()
-                        ? "no request completed, instead of about " + Math.round(before)
-                        : "no request to " + subject + " completed, instead of about " + Math.round(before);
+                after > 0
+                        ? "only " + Math.round(after) + " " + kind.describe(subject) + " completed, instead of about "
+                                + Math.round(before)
+                        : subject.isEmpty()
+                                ? "no request completed, instead of about " + Math.round(before)
+                                : "no request to " + subject + " completed, instead of about " + Math.round(before);
             case SLOWS ->
                 requests + " took " + formatDuration(after) + " on average (before: " + formatDuration(before) + ")";
             case NEW_ERROR -> "the log has " + count + " lines of a new error, template " + subject;

@@ -1,8 +1,11 @@
 package dev.attune.health.guards;
 
-import dev.attune.health.bake.OtherWorkRule;
+import dev.attune.health.bake.HarmRule;
+import dev.attune.health.compare.Comparison;
 import dev.attune.health.compare.Found;
 import dev.attune.health.compare.Harm;
+import dev.attune.health.compare.Observed;
+import dev.attune.health.compare.Thresholds;
 import dev.attune.health.guards.StageReview.Concern;
 import dev.attune.health.verdict.GuardVerdict;
 import dev.attune.health.verdict.StageVerdict;
@@ -15,8 +18,11 @@ import dev.attune.health.work.Work;
 import dev.attune.health.work.WorkKind;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What the default guards see in the work other than HTTP requests. Beside requests, only its harm counts: idle work makes no stage wait.
@@ -51,21 +57,43 @@ public record OtherWorkGuard(List<Result> results, Optional<Harm> sharedHarm, bo
             List<Period> own = log.follow(kind, canaries, changedStep + 1);
             Work work = Period.total(own, Period::total);
             if (work.all() > work.unknown())
-                results.add(
-                        evaluate(kind, OtherWorkRule.ofCanaries(kind, before, steps, own, canaries), work, own.size()));
+                results.add(evaluate(kind, observe(kind, canaries, own, steps), before, work));
         }
         boolean hasRequests = before.usual().total().all()
                         + Period.total(steps, Period::total).all()
                 > 0;
         return new OtherWorkGuard(
                 results,
-                OtherWorkRule.findOnAll(before, steps).map(Found::harm).filter(each -> !each.mayBeHarmless()),
+                new HarmRule(before, steps).findOnOtherWork().map(Found::harm).filter(each -> !each.mayBeHarmless()),
                 !hasRequests && (!results.isEmpty() || before.coversAnyKind()));
     }
 
-    private static Result evaluate(WorkKind kind, OtherWorkRule rule, Work work, int steps) {
-        Optional<Harm> harm = rule.find().map(Found::harm);
-        Optional<Harm> sign = harm.or(rule::findSuspicion);
+    private static Observed observe(WorkKind kind, Collection<String> canaries, List<Period> own, List<Period> all) {
+        List<Period> others = IntStream.range(0, own.size())
+                .mapToObj(
+                        i -> Period.NONE.withOther(kind, all.get(i).select(kind).minus(own.get(i))))
+                .toList();
+        return Observed.beside(
+                canaries,
+                own.stream().map(each -> Period.NONE.withOther(kind, each)).toList(),
+                others);
+    }
+
+    private static Result evaluate(WorkKind kind, Observed observed, Reference before, Work work) {
+        int steps = observed.steps().size();
+        // A poison message must not hide other harm.
+        Optional<Harm> harm = Stream.of(Thresholds.SURE, Thresholds.CANARY_WORK)
+                .flatMap(each -> Comparison.findClearest(observed, before, each).stream())
+                .min(Comparator.comparing(Harm::mayBeRetries));
+        // Work that arrives in batches may fail without lasting.
+        Optional<Harm> sign = harm.or(
+                        () -> Comparison.findClearest(observed, before, Thresholds.CANARY_WORK.shorten(0.5)))
+                .or(() ->
+                        Comparison.compare(observed.takeNewest(TrafficLog.MINUTE_STEPS), before, Thresholds.GROSS)
+                                .stream()
+                                .map(Found::harm)
+                                .filter(each -> each.symptom() == Symptom.FAILS && each.after() == 1)
+                                .findFirst());
         Verdict verdict = harm.isPresent() ? Verdict.REGRESSION : sign.isPresent() ? Verdict.INCONCLUSIVE : Verdict.OK;
         String reason = sign.map(each -> each.describe()
                         + (harm.isPresent() || each.mayBeRetries() ? "" : ", but this is not certain yet"))

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -113,7 +114,8 @@ public record Period(
                 kinds.isEmpty() ? Map.of() : new EnumMap<>(kinds));
     }
 
-    Period withOther(WorkKind kind, Period period) {
+    /** Returns this period with one kind of other work replaced. */
+    public Period withOther(WorkKind kind, Period period) {
         Map<WorkKind, Period> kinds = new EnumMap<>(WorkKind.class);
         kinds.putAll(others);
         kinds.put(kind, period);
@@ -244,6 +246,17 @@ public record Period(
                         incomplete)
                 .withoutOperations()
                 .withOthers(mapOthers(each -> each.limitTo(names)));
+    }
+
+    /** Returns one kind of work of an application without that of some instances, whose operations are known. */
+    public Period minus(Period part) {
+        Map<String, Work> rest = new TreeMap<>();
+        for (String each : operations.names()) rest.put(each, get(each).minus(part.get(each)));
+        Period other = withOthers(Map.of())
+                .limitTo(instances.names().stream()
+                        .filter(each -> !part.instances.contains(each))
+                        .toList());
+        return knowsOperations && part.knowsOperations ? other.withOperations(rest) : other;
     }
 
     /** Returns the same work as if its operations were unknown. */

@@ -11,6 +11,7 @@ import java.util.List;
  */
 public record Slowdown(double count, double actual, double expected, double variance) {
     private static final double USUAL_REQUESTS_MIN = 3;
+    private static final Slowdown NONE = new Slowdown(0, 0, 0, 0);
 
     /** Compares an operation, or {@link Period#ALL}. */
     public static Slowdown measure(String operation, Period now, Period usual) {
@@ -21,23 +22,23 @@ public record Slowdown(double count, double actual, double expected, double vari
     public static Slowdown measure(String operation, Period now, Period usual, Period earlier) {
         if (now.knowsOperations() != usual.knowsOperations())
             return measure(operation, now.withoutOperations(), usual.withoutOperations(), earlier.withoutOperations());
-        double count = 0;
-        double actual = 0;
-        double expected = 0;
-        double variance = 0;
-        for (String each : operation.equals(Period.ALL) ? now.operations().names() : List.of(operation)) {
-            Work own = now.get(each);
-            Work reference = usual.get(each);
-            if (reference.timed() < USUAL_REQUESTS_MIN) continue;
-            double seconds = reference.meanSeconds();
-            if (earlier.get(each).meanSeconds() > seconds)
-                seconds = earlier.get(each).meanSeconds();
-            count += own.timed();
-            actual += own.seconds();
-            expected += own.timed() * seconds;
-            variance += own.timed() * seconds * seconds * (1 + own.timed() / reference.timed());
-        }
-        return new Slowdown(count, actual, expected, variance);
+        Slowdown sum = NONE;
+        for (String each : operation.equals(Period.ALL) ? now.operations().names() : List.of(operation))
+            sum = sum.plus(of(now.get(each), usual.get(each), earlier.get(each)));
+        return sum;
+    }
+
+    /** Compares the work of one operation. */
+    public static Slowdown of(Work now, Work usual, Work earlier) {
+        if (usual.timed() < USUAL_REQUESTS_MIN) return NONE;
+        double seconds = earlier.meanSeconds() > usual.meanSeconds() ? earlier.meanSeconds() : usual.meanSeconds();
+        double variance = now.timed() * seconds * seconds * (1 + now.timed() / usual.timed());
+        return new Slowdown(now.timed(), now.seconds(), now.timed() * seconds, variance);
+    }
+
+    private Slowdown plus(Slowdown other) {
+        return new Slowdown(
+                count + other.count, actual + other.actual, expected + other.expected, variance + other.variance);
     }
 
     /** Returns how many times longer the requests took; NaN without a common operation. */

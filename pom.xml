@@ -97,6 +97,7 @@
     <spring-boot4.version>4.2.1</spring-boot4.version>
     <druid.version>1.2.28</druid.version>
     <dynamic-datasource.version>4.6.0</dynamic-datasource.version>
+    <feign.version>13.6</feign.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <spring-cloud-context.version>4.3.3</spring-cloud-context.version>
     <spring-cloud-context5.version>5.1.1</spring-cloud-context5.version>

@@ -13,7 +13,7 @@
   <description>Runs the adapters' tests on Spring Boot 4.</description>
 
   <properties>
-    <junit.version>5.14.5</junit.version>
+    <junit.version>${junit6.version}</junit.version>
     <!-- Only the profiles `full` and `rest` build this module's tests, and both run all of them. -->
     <maven.test.skip>${attune.quick}</maven.test.skip>
     <attune.test.groups/>

@@ -53,7 +53,7 @@
     <dependency><groupId>org.springframework</groupId><artifactId>spring-context-support</artifactId><optional>true</optional></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-framework-common</artifactId><version>${resilience4j.version}</version><optional>true</optional></dependency>
-    <dependency><groupId>io.github.openfeign</groupId><artifactId>feign-core</artifactId><version>13.20</version><optional>true</optional></dependency>
+    <dependency><groupId>io.github.openfeign</groupId><artifactId>feign-core</artifactId><version>${feign.version}</version><optional>true</optional></dependency>
 
     <dependency><groupId>dev.attune</groupId><artifactId>attune-testkit</artifactId><scope>test</scope></dependency>
     <dependency>

@@ -13,7 +13,7 @@
   <description>Runs the tests of the libraries' timers on Spring Boot 4.</description>
 
   <properties>
-    <junit.version>5.14.5</junit.version>
+    <junit.version>${junit6.version}</junit.version>
     <!-- Only the profiles `full` and `rest` build this module's tests, and both run all of them. -->
     <maven.test.skip>${attune.quick}</maven.test.skip>
     <attune.test.groups/>
@@ -37,6 +37,10 @@
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-jakarta9</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.graphql</groupId><artifactId>spring-graphql</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-webflux</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-circuitbreaker</artifactId><version>${resilience4j.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-micrometer</artifactId><version>${resilience4j.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.github.openfeign</groupId><artifactId>feign-micrometer</artifactId><version>${feign.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-inprocess</artifactId><version>${grpc.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId><version>${grpc.version}</version><scope>test</scope></dependency>
   </dependencies>

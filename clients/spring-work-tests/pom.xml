@@ -31,6 +31,10 @@
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-jakarta9</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.graphql</groupId><artifactId>spring-graphql</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-webflux</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-circuitbreaker</artifactId><version>${resilience4j.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-micrometer</artifactId><version>${resilience4j.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.github.openfeign</groupId><artifactId>feign-micrometer</artifactId><version>${feign.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-inprocess</artifactId><version>${grpc.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId><version>${grpc.version}</version><scope>test</scope></dependency>
   </dependencies>

@@ -124,7 +124,14 @@ final class BadDays {
                 x.flows.clear();
                 logErrors(x);
             }),
-            of("each process dies after minutes", HARMFUL, x -> x.when(x.isBroken(x.between(130, 170), 15), x::die)),
+            of("an error of jobs that outlast the value", HARMFUL, x -> {
+                x.flows.clear();
+                x.when(x.isBroken(0, x.between(30, 100)), () -> x.errors.add("the job failed"));
+            }),
+            of(
+                    "each process dies after minutes",
+                    HARMFUL,
+                    x -> x.when(x.isBroken(x.draw(10 + x.instance, 120, 200), 15), x::die)),
             of(
                     "an error that the log always has",
                     HARMLESS,
@@ -176,6 +183,7 @@ final class BadDays {
 
     /** Does the day's harm that no write of the day has caused. */
     private static void disturb(Moment x) {
+        x.isDisturbed = true;
         switch ((int) x.draw(3, 0, 3)) {
             case 0 -> x.answer(ALL, 500, 1);
             case 1 -> x.answer(ALL, 500, 0.3);

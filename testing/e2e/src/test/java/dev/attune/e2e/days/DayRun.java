@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** Runs one day, second by second. Nobody intervenes. */
 final class DayRun {
     private static final long START_MILLIS = 1_800_000_000_000L;
-    private static final int HISTORY_SECONDS = 600;
+    private static final int HISTORY_SECONDS = Integer.getInteger("attune.historySeconds", 600);
     private static final int SECONDS_MAX = 2_400;
     private static final int LASTING_SECONDS = 180;
 
@@ -40,6 +40,7 @@ final class DayRun {
     private long readRevision;
     private String report = "";
     private int mostOut;
+    private int disturbedAt = Integer.MIN_VALUE;
 
     DayRun(DayKind kind, int seed) {
         this.kind = kind;
@@ -96,6 +97,7 @@ final class DayRun {
     private void live(ShopInstance instance) {
         Moment moment = new Moment(this, instance, usual);
         kind.effect().accept(moment);
+        if (moment.isDisturbed) disturbedAt = now;
         instance.live(moment);
     }
 
@@ -133,7 +135,7 @@ final class DayRun {
                 finding.writes().stream().map(HarmList.Suspect::revision).toList();
         List<DayWrite> blamed =
                 writes.stream().filter(each -> each.noteNamed(named::contains)).toList();
-        if (!blamed.isEmpty() && writes.stream().anyMatch(each -> each.isHarmful() && each.isInForce()))
+        if (blamed.stream().anyMatch(DayWrite::isInForce) && hasHarmfulValue())
             findings.putIfAbsent(named, blamed.stream().anyMatch(each -> !each.isHarmful() && each.isInForce()));
     }
 
@@ -146,9 +148,12 @@ final class DayRun {
         report = next;
     }
 
-    /** A report that is still open says that the harm has lasted. */
+    private boolean hasHarmfulValue() {
+        return writes.stream().anyMatch(each -> each.isHarmful() && each.isInForce());
+    }
+
     private void checkRetraction(DayWrite write) {
-        if (leader.findHarm().isEmpty()) return;
+        if (disturbedAt < now - 1 && !hasHarmfulValue()) return;
         wrongUndos.add(write.number);
         if (report.contains("not the cause") && report.contains("attune repeat")) retractions.add(write.number);
     }

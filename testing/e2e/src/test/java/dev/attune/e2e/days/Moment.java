@@ -28,7 +28,11 @@ final class Moment {
     /** The share of the usual requests that begin, and never end. */
     double hanging;
 
+    /** Whether it suffers from an outage that no write has caused. */
+    boolean isDisturbed;
+
     boolean isUp = true;
+    boolean saysGoodbye;
     boolean hasBreaker;
     boolean isBreakerOpen;
 
@@ -107,6 +111,12 @@ final class Moment {
     void die() {
         flows.clear();
         isUp = false;
+    }
+
+    /** Ends the process in an orderly way. */
+    void stop() {
+        die();
+        saysGoodbye = true;
     }
 
     void when(boolean condition, Runnable effect) {

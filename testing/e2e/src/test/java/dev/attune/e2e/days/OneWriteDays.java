@@ -114,9 +114,10 @@ final class OneWriteDays {
 
     /** Deployments around a harmless write. A new process is slower at first. */
     static final List<DayKind> DEPLOYMENTS = List.of(
-            ofDeployment("a deployment has just ended", -400, -160),
-            ofDeployment("a deployment is ending", -160, -20),
-            ofDeployment("a deployment kills each instance", -20, 60));
+            ofDeployment("a deployment has just ended", -400, -160, Moment::die),
+            ofDeployment("a deployment is ending", -160, -20, Moment::die),
+            ofDeployment("a deployment replaces each instance", -20, 60, Moment::stop),
+            ofDeployment("a deployment kills each instance", -20, 60, Moment::die));
 
     /** Callers with one request a second, each of which moves to a random instance after 100 of them, as with Tomcat and kube-proxy. */
     static final List<DayKind> KEPT_CONNECTIONS = Stream.of(4, 8, 16, 32)
@@ -165,11 +166,11 @@ final class OneWriteDays {
         });
     }
 
-    private static DayKind ofDeployment(String name, int earliest, int latest) {
+    private static DayKind ofDeployment(String name, int earliest, int latest, Consumer<Moment> end) {
         return harmless(name, x -> {
             int turn = (x.instance + (int) x.draw(1, 0, x.countInstances())) % x.countInstances();
             double age = x.time - x.between(earliest, latest) - 30 * turn;
-            x.when(age > 0 && age < 20, x::die);
+            x.when(age > 0 && age < 20, () -> end.accept(x));
             x.when(age >= 20, () -> x.slow(ALL, 1 + 2 * StrictMath.exp((20 - age) / 12)));
         });
     }

@@ -44,7 +44,7 @@ final class ShopInstance {
     void live(Moment moment) {
         isOut = !moment.isUp || (moment.hanging > 0 && moment.flows.isEmpty());
         if (!moment.isUp) {
-            if (session != null) session.kill();
+            if (session != null) session.end(moment.saysGoodbye);
             session = null;
             gotSeconds.clear();
         } else if (session == null) {

@@ -79,8 +79,8 @@ final class ShopSession {
         leader.metrics.accept(VirtualLeader.OPERATOR, spec, new ClientFrame.Measured(1, measurements, lines));
     }
 
-    /** Ends the session without a goodbye. */
-    void kill() {
+    void end(boolean saysGoodbye) {
+        if (saysGoodbye) voter.findSeat().ifPresent(Voters.Seat::departed);
         subscription.close();
         entry.left();
         voter.findSeat().ifPresent(Voters.Seat::left);

@@ -23,7 +23,6 @@ public record StageEvaluator(double alpha, long timeMillisMin, int pointsMin) {
     /** Rolls back at most 1% of good changes, and needs three minutes and twelve points. */
     public static final StageEvaluator DEFAULT = new StageEvaluator(0.01, 180_000, 12);
 
-    private static final int NEW_ERROR_LINES = 3;
     // Healthy instances are assumed to differ by at least 5%.
     private static final double INSTANCE_SPREAD_MIN = 0.05;
     // The 0.999 quantile of chi-squared with one degree of freedom.
@@ -76,8 +75,7 @@ public record StageEvaluator(double alpha, long timeMillisMin, int pointsMin) {
         if (canaries.lost() * 2 >= canaries.planned())
             return canaries.lost() + " of " + canaries.planned() + " canaries were lost";
         for (StageEvidence.NewError each : evidence.newErrors()) {
-            boolean spread = canaries.planned() == 1 ? each.canaryMinutes() >= 2 : each.canaryInstances() >= 2;
-            if (each.canaryLines() >= NEW_ERROR_LINES && spread && each.baselineLines() == 0)
+            if (each.fails())
                 return "new error on canaries only: template " + each.template() + ", " + each.canaryLines() + " lines";
         }
         for (GuardEvidence each : evidence.guards()) {

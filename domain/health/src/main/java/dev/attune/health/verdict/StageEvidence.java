@@ -46,10 +46,7 @@ public record StageEvidence(
      *
      * @param template its id, and its text if that is known
      * @param canaryLines the number of lines on canaries
-     * @param canaryInstances the number of canaries that logged it
-     * @param canaryMinutes the number of distinct minutes in which they did
-     * @param baselineLines the number of lines on the baseline group
+     * @param fails whether it is frequent on the canaries, and absent from the baseline group
      */
-    public record NewError(
-            String template, long canaryLines, int canaryInstances, int canaryMinutes, long baselineLines) {}
+    public record NewError(String template, long canaryLines, boolean fails) {}
 }

@@ -77,7 +77,8 @@ final class SimulatedShop {
     private final Set<String> out = new TreeSet<>();
     private int mostOut;
     private final Set<String> knownErrors = new TreeSet<>();
-    private NewErrors newErrors = new NewErrors(List.of());
+    private final Set<String> failedErrors = new TreeSet<>();
+    private NewErrors newErrors = new NewErrors(List.of(), List.of(), 0);
 
     /** @param rate the requests per second and instance */
     record Size(int instances, double rate, int rareRoutes) {}
@@ -208,7 +209,8 @@ final class SimulatedShop {
             lastLostSeconds = NEVER;
         }
         changedSeconds = now;
-        newErrors = new NewErrors(List.copyOf(knownErrors));
+        for (StageEvidence.NewError each : newErrors.evidence()) if (each.fails()) failedErrors.add(each.template());
+        newErrors = new NewErrors(knownErrors, failedErrors, canaries.size());
     }
 
     void giveToAll() {
@@ -347,7 +349,7 @@ final class SimulatedShop {
     private void logError(String template, int instance, int time) {
         if (now < 0) knownErrors.add(template);
         String id = "i" + instance;
-        newErrors.add(template, id, sides.get(id), RELEASE_MILLIS + time * 1_000L);
+        newErrors.add(template, id, sides.get(id), Steps.DEFAULT.at(RELEASE_MILLIS + time * 1_000L));
     }
 
     /** Returns the counts and sums of a source, alternately. */

@@ -82,7 +82,7 @@ final class SimulatedWorker {
 
     /** Lets the canary log an error that is new, in two minutes. */
     void logNewError() {
-        newErrors = List.of(new StageEvidence.NewError("no such queue", 20, 1, 2, 0));
+        newErrors = List.of(new StageEvidence.NewError("no such queue", 20, true));
     }
 
     /** Returns the time since the write. */

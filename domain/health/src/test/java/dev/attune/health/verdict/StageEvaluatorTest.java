@@ -121,16 +121,12 @@ class StageEvaluatorTest {
 
     @Test
     void aNewErrorOnCanariesOnly_failsAtOnce() {
-        assertThat(withError(4, new NewError("t1", 3, 2, 1, 0))).isEqualTo(Verdict.FAST_FAIL);
-        assertThat(withError(1, new NewError("t1", 3, 1, 2, 0))).isEqualTo(Verdict.FAST_FAIL);
+        assertThat(withError(4, new NewError("t1", 3, true))).isEqualTo(Verdict.FAST_FAIL);
     }
 
     @Test
     void aNewErrorThatIsRareOrEverywhere_failsNothing() {
-        assertThat(withError(4, new NewError("t1", 2, 2, 1, 0))).isEqualTo(Verdict.OK);
-        assertThat(withError(4, new NewError("t1", 9, 1, 5, 0))).isEqualTo(Verdict.OK);
-        assertThat(withError(4, new NewError("t1", 9, 3, 5, 1))).isEqualTo(Verdict.OK);
-        assertThat(withError(1, new NewError("t1", 9, 1, 1, 0))).isEqualTo(Verdict.OK);
+        assertThat(withError(1, new NewError("t1", 9, false))).isEqualTo(Verdict.OK);
     }
 
     @Test

@@ -270,7 +270,8 @@ final class AppSignals {
         for (Watching each : watches.values()) {
             ComparisonSide side = each.cohorts.getOrDefault(instance, ComparisonSide.OTHER);
             isCanary |= side == ComparisonSide.CANARY;
-            if (side == ComparisonSide.CANARY || !late) each.errors.add(mined.template(), instance, side, nowMillis);
+            if (side == ComparisonSide.CANARY || !late)
+                each.errors.add(mined.template(), instance, side, store.steps().at(nowMillis));
         }
         canaryErrors.add(mined, instance, isCanary, nowMillis);
         traffic.addError(mined.template());
@@ -422,7 +423,9 @@ final class AppSignals {
         List<String> known = new ArrayList<>();
         for (LogTemplate each : templates.all()) if (each.firstMillis() < newSinceMillis) known.add(each.id());
         known.removeIf(canaryErrors::has);
-        watches.put(owner, new Watching(new NewErrors(known), Map.copyOf(cohorts)));
+        NewErrors errors = new NewErrors(
+                known, canaryErrors.listFailed(), canaries(cohorts).size());
+        watches.put(owner, new Watching(errors, Map.copyOf(cohorts)));
     }
 
     synchronized List<NewError> newErrors(String owner) {
@@ -439,14 +442,14 @@ final class AppSignals {
                 // StoredReasons removes the text from notifications.
                 error.template() + " (" + Excerpts.truncate(template.text(), TEMPLATE_EXCERPT_LENGTH) + ")",
                 error.canaryLines(),
-                error.canaryInstances(),
-                error.canaryMinutes(),
-                error.baselineLines());
+                error.fails());
     }
 
     synchronized void unwatchErrors(String owner, long nowMillis) {
         Watching ended = watches.remove(owner);
-        if (ended != null) canaryErrors.end(canaries(ended.cohorts), nowMillis);
+        if (ended == null) return;
+        canaryErrors.end(canaries(ended.cohorts), nowMillis);
+        for (NewError each : ended.errors.evidence()) if (each.fails()) canaryErrors.noteFailure(each.template());
     }
 
     private static Set<String> canaries(Map<String, ComparisonSide> cohorts) {

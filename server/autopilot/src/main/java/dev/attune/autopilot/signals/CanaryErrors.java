@@ -3,6 +3,7 @@ package dev.attune.autopilot.signals;
 import dev.attune.signals.template.LogSignals;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -23,6 +24,8 @@ final class CanaryErrors {
 
     /** Includes instances that left, because they may only have lost their connection. */
     private final Map<String, Long> canaryUntil = new HashMap<>();
+
+    private final Set<String> failed = new HashSet<>();
 
     /** Records an error line. */
     void add(LogSignals.Mined mined, String instance, boolean isCanary, long nowMillis) {
@@ -67,8 +70,20 @@ final class CanaryErrors {
         others.values().removeIf(had -> had.values().stream().anyMatch(since -> since < nowMillis - USUAL_MILLIS));
     }
 
+    /** Records that a template has failed a comparison. */
+    void noteFailure(String template) {
+        failed.add(template);
+    }
+
+    /** Returns those templates, unless another instance has logged them since. */
+    Set<String> listFailed() {
+        failed.removeIf(each -> !has(each));
+        return Set.copyOf(failed);
+    }
+
     int countEntries() {
-        return canaryUntil.size()
+        return failed.size()
+                + canaryUntil.size()
                 + others.values().stream().mapToInt(had -> 1 + had.size()).sum();
     }
 

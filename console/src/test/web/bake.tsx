@@ -8,7 +8,7 @@ import { HarmCard, toHarmChart } from "../../main/web/pages/timeline/harm";
 import { BakeResults } from "../../main/web/release/bake-results";
 
 const at = (seconds: number) => new Date(seconds * 1000).toISOString();
-const write = { revision: 7, time: at(5), author: "<b>ana", keys: ["<i>pool"], undoable: true };
+const write = { revision: 7, time: at(5), author: "<b>ana", keys: ["<i>pool"], undoable: true, cleared: false };
 const finding: HarmListEntry = {
   application: "shop",
   state: "worse",
@@ -16,6 +16,7 @@ const finding: HarmListEntry = {
   figures: "100% of 50 requests to /<img> got 5xx responses (before: 0%)",
   kind: "fails",
   writes: [write],
+  others: [],
   chart: [
     { time: at(10), succeeded: 40, failed: 0, other: 1, meanMillis: 20, errorLines: 0 },
     { time: at(20), succeeded: 0, failed: 50, other: 2, errorLines: 9 },
@@ -37,6 +38,19 @@ test("a finding offers an undo only for the writes that can still be undone, and
   match(html, /attune canary drop.*Undone by bob.*Undo this write/s);
   doesNotMatch(html, /disabled|<b>|<i>|<img/);
   match(show("read"), /“rollback”.* disabled/);
+});
+
+test("a cleared write is no suspect, and is shown with its way back and the other changes", () => {
+  const writes = [{ ...write, cleared: true, undoneBy: "attune:bake-time", repeat: "attune repeat prod --write 7" }];
+  const others = [{ ...write, revision: 6 }];
+  const html = render(
+    <HarmCard env="prod" finding={{ ...finding, state: "not-recovered", writes, others, chart: [] }} />,
+  );
+  match(
+    html,
+    /Write 7 was probably not the cause.*To bring it back.*attune repeat prod --write 7.*Write 6.*Undo this write/s,
+  );
+  doesNotMatch(html, /Suspect|restart/);
 });
 
 test("a finding's chart shows its kind of harm, and includes a write from before its first point", () => {
@@ -74,6 +88,8 @@ test("the messages of the bake time are translated in all parts", () => {
       "600 个请求，0% 5xx, 20 ms（之前：0% 5xx, 21 ms）；历史数据不足，未检查请求中断和新错误",
     "412 of 412 messages of the listener invoices failed (before: 0%)":
       "412 个 监听器 invoices 的消息 中有 412 个失败（之前：0%）",
+    "Write 7 was probably not the cause, because the harm outlasted its undo. If no other cause is found, a restart may help. Other recent changes: write 6 by bob (a). To undo write 6, run: attune rollback prod --write 6. To bring write 7 back, run: attune repeat prod --write 7":
+      "写入 7 很可能不是原因：撤销后劣化仍在持续。若找不到其他原因，重启可能有效。近期的其他变更：写入 6（bob：a）。撤销写入 6 的命令：attune rollback prod --write 6。恢复写入 7 的命令：attune repeat prod --write 7",
     "publisher (before: reader)": "publisher（之前：reader）",
     "scoped none (before: no data)": "scoped none（之前：no data）",
   };

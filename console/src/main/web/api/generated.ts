@@ -1289,8 +1289,10 @@ export interface components {
             work?: string;
             /** @description Such as why the write was not undone automatically. */
             remark?: string;
-            /** @description The writes that took effect before the harm began, oldest first. */
+            /** @description The write or the tuning steps that are blamed, oldest first. */
             writes: components["schemas"]["HarmListSuspect"][];
+            /** @description The other recent writes, and former suspects that were cleared, oldest first. */
+            others: components["schemas"]["HarmListSuspect"][];
             /** @description The application's totals in each metric step, until the state last changed. */
             chart: components["schemas"]["HarmListPoint"][];
         };
@@ -1334,8 +1336,10 @@ export interface components {
             /** @description Whether the undo route accepts it, which it does not for a canary rule or a restart. */
             undoable: boolean;
             undoneBy?: string;
-            /** @description The command that confirms it, if it was undone for harm that may be intended. */
+            /** @description The command that brings it back, if it was undone automatically. */
             repeat?: string;
+            /** @description Whether it was probably not the cause, because the harm outlasted its undo. */
+            cleared: boolean;
         };
         HistoryPage: {
             writes: components["schemas"]["HistoryPageWrite"][];

@@ -1130,6 +1130,11 @@ export const en = {
     "not-recovered": "Not recovered after an undo",
   },
   notRecoveredHelp: "It needs a restart, or there is another cause.",
+  notTheCause: (revision: number) =>
+    `Write ${revision} was probably not the cause, because the harm outlasted its undo.`,
+  bringBack: "To bring it back, run:",
+  testAgain: "To test it again, run:",
+  recentWrite: "Recent write",
   suspect: "Suspect",
   changedKeys: "Changed keys",
   writeNumber: (revision: number) => `Write ${revision}`,

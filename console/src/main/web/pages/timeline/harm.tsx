@@ -33,7 +33,8 @@ export function HarmCards({ env, app }: { env: string; app?: string }) {
 }
 
 export function HarmCard({ env, finding }: { env: string; finding: HarmListEntry }) {
-  const { application, state, since, figures, remark, writes } = finding;
+  const { application, state, since, figures, remark, writes, others } = finding;
+  const all = [...writes, ...others].toSorted((a, b) => b.revision - a.revision);
   const chart = toHarmChart(finding);
   return (
     <Card
@@ -48,12 +49,17 @@ export function HarmCard({ env, finding }: { env: string; finding: HarmListEntry
       <p class="chart-caption">
         {localize(figures)}
         {remark && <small class="block">{localize(remark)}</small>}
-        {state === "not-recovered" && <small class="block">{t.notRecoveredHelp}</small>}
-        {writes.map(
-          ({ repeat }) =>
-            repeat && (
+        {state === "not-recovered" && !writes.some(({ cleared }) => cleared) && (
+          <small class="block">{t.notRecoveredHelp}</small>
+        )}
+        {all.map(
+          ({ revision, repeat, cleared }) =>
+            (repeat || cleared) && (
               <small class="block">
-                {t.repeatIfIntended} <code>{repeat}</code>
+                {cleared && `${t.notTheCause(revision)} `}
+                {repeat &&
+                  (cleared ? t.bringBack : repeat.endsWith("--intended") ? t.repeatIfIntended : t.testAgain)}{" "}
+                {repeat && <code>{repeat}</code>}
               </small>
             ),
         )}
@@ -61,11 +67,20 @@ export function HarmCard({ env, finding }: { env: string; finding: HarmListEntry
       {chart && <Chart {...chart} />}
       <Table
         dense
-        rows={writes.toReversed()}
+        rows={all}
         rowKey={({ revision }) => revision}
         columns={[
           { title: t.time, kind: "narrow soft", cell: ({ time }) => <Time at={time} /> },
-          { title: t.suspect, kind: "narrow", cell: ({ revision }) => t.writeNumber(revision) },
+          {
+            title: t.recentWrite,
+            kind: "narrow",
+            cell: (write) => (
+              <>
+                {t.writeNumber(write.revision)}{" "}
+                {writes.includes(write) && !write.cleared && <Pill tone="failed" label={t.suspect} />}
+              </>
+            ),
+          },
           {
             title: t.changedKeys,
             kind: "text",

@@ -30,8 +30,11 @@ public record HarmList(List<Entry> findings) {
 
             @JsonPropertyDescription("Such as why the write was not undone automatically.") @Nullable String remark,
 
-            @JsonPropertyDescription("The writes that took effect before the harm began, oldest first.")
+            @JsonPropertyDescription("The write or the tuning steps that are blamed, oldest first.")
             List<Suspect> writes,
+
+            @JsonPropertyDescription("The other recent writes, and former suspects that were cleared, oldest first.")
+            List<Suspect> others,
 
             @JsonPropertyDescription("The application's totals in each metric step, until the state last changed.")
             List<Point> chart) {}
@@ -58,8 +61,10 @@ public record HarmList(List<Entry> findings) {
 
             @Nullable String undoneBy,
 
-            @JsonPropertyDescription("The command that confirms it, if it was undone for harm that may be intended.")
-            @Nullable String repeat) {}
+            @JsonPropertyDescription("The command that brings it back, if it was undone automatically.") @Nullable String repeat,
+
+            @JsonPropertyDescription("Whether it was probably not the cause, because the harm outlasted its undo.")
+            boolean cleared) {}
 
     /** The requests and error lines of one step. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -1,5 +1,7 @@
 package dev.attune.health.bake;
 
+import static dev.attune.health.bake.BakedChange.NEVER;
+
 import dev.attune.health.bake.BakedChange.Kind;
 import dev.attune.health.compare.Found;
 import dev.attune.health.compare.Harm;
@@ -15,27 +17,28 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bake time of one application. It lasts while one of its writes is recent or in progress, and while harm has not ended. Writes and tuning
- * steps are known by their numbers. Not thread-safe.
+ * The bake time of one application. It lasts while one of its writes is recent, in progress or hidden by an incident, and while harm has not ended.
+ * Writes and tuning steps are known by their numbers. Not thread-safe.
  */
 public final class Bake {
     /** Five minutes. */
     public static final int DEFAULT_STEPS = 30;
 
-    /** A new leader watches a write for at least this long, because it lacks what its predecessor saw. */
+    /** A write is watched for at least this long by a new leader, and after its incident has eased. */
     public static final int CONTINUED_STEPS = 18;
 
     private static final int CHANGES_MAX = 50;
+    private static final int LATE_STEPS = 3;
     private static final int DAY_STEPS = 24 * TrafficLog.HOUR_STEPS;
-    private static final long NEVER = Long.MAX_VALUE;
 
     // In the order in which they began.
     private final Map<Long, BakedChange> changes = new LinkedHashMap<>();
@@ -43,38 +46,32 @@ public final class Bake {
     private final ExcusedEffects effects = new ExcusedEffects();
     private final @Nullable ReferenceSummary stored;
     private Reference reference;
-    private @Nullable Finding finding;
-    private UndoRule undoRule = UndoRule.ONLY_SURE;
-    private boolean mayBeIntended;
+    private @Nullable Blame blame;
+    private @Nullable Outage outage;
+    // The last undo or rollback, until other harm is found.
+    private @Nullable UndoCheck undo;
     private boolean hasRecovered;
-    private boolean hadRepair;
     // The undos whose outcome an earlier leader has seen.
     private List<Long> inheritedUndos = List.of();
-    // The writes that become the suspects if taking the finding's suspects back does not help.
-    private List<Long> nextSuspects = List.of();
-    // The finding's suspects that have been undone.
-    private final SortedSet<Long> undoneSuspects = new TreeSet<>();
     // Earlier steps are no evidence: they came before the first write, an undo or a recovery.
     private long fromStep = NEVER;
-    private long undoStep = NEVER;
-    private boolean undoHasHelped;
-    private boolean undoWasOfCanary;
     // The reference already shows the effect of earlier writes.
     private long comparableFromStep = Long.MIN_VALUE;
     private long checkedStep;
+    // Since when harm has been waiting for more evidence.
+    private long waitingStep = NEVER;
 
     /** What the environment does about harm. */
     public enum Reaction {
         REPORT,
         UNDO,
-        /** Also clears earlier writes if harm follows a later one promptly. The undo would otherwise be off on every busy day. */
         PROTECT
     }
 
     /**
      * Harm that has not ended.
      *
-     * @param suspects the writes and tuning steps that took effect before it began
+     * @param suspects the write or the tuning steps that are blamed for it; empty if it only remains after an undo
      * @param outlastsUndo whether it was still there two minutes after an undo
      */
     public record Finding(Harm harm, List<Long> suspects, long step, boolean outlastsUndo) {
@@ -87,9 +84,10 @@ public final class Bake {
      * What the report of deaths says.
      *
      * @param harm null without an open report about one of the writes
+     * @param write the newest of those writes
      */
-    public record Deaths(@Nullable Harm harm, boolean hasInstances) {
-        public static final Deaths NONE = new Deaths(null, true);
+    public record Deaths(@Nullable Harm harm, long write, boolean hasInstances) {
+        public static final Deaths NONE = new Deaths(null, 0, true);
     }
 
     /**
@@ -121,7 +119,7 @@ public final class Bake {
 
     /** Continues with the finding of an earlier leader. */
     public void adopt(Finding open, long step) {
-        finding = open;
+        blame = new Blame(open, UndoRule.onlyIfSure(open.harm));
         fromStep = step;
     }
 
@@ -133,67 +131,72 @@ public final class Bake {
 
     /** Notes a write that some instances may use already. Its rollout judges it, but it is a suspect if another change is followed by harm. */
     public void begin(TrafficLog log, long write, long step, boolean isOnCanary) {
-        begin(log, write, step, isOnCanary, WriteExcuse.NONE);
+        begin(log, write, step, isOnCanary, WriteFacts.NONE);
     }
 
-    /** Works like {@link #begin(TrafficLog, long, long, boolean)}, for a write that may have an excuse. */
-    public void begin(TrafficLog log, long write, long step, boolean isOnCanary, WriteExcuse claimed) {
-        WriteExcuse excuse = admit(log, write, step, claimed);
-        put(write, new BakedChange(isOnCanary ? Kind.ON_CANARY : Kind.IN_PROGRESS, step, NEVER, true, excuse));
+    /** Works like {@link #begin(TrafficLog, long, long, boolean)}, for a write of which more is known. */
+    public void begin(TrafficLog log, long write, long step, boolean isOnCanary, WriteFacts facts) {
+        admit(log, write, step, facts).enter(isOnCanary ? Kind.ON_CANARY : Kind.IN_PROGRESS, step, NEVER);
     }
 
     /** Starts the time of a write. */
     public void takeEffect(TrafficLog log, long write, long step, int steps, boolean isUndo) {
-        takeEffect(log, write, step, steps, isUndo, WriteExcuse.NONE);
+        takeEffect(log, write, step, steps, isUndo, WriteFacts.NONE);
     }
 
-    /** Starts the time of a write that may have an excuse. During an incident, any write is a repair. */
-    public void takeEffect(TrafficLog log, long write, long step, int steps, boolean isUndo, WriteExcuse claimed) {
-        WriteExcuse excuse = admit(log, write, step, claimed);
+    /** Starts the time of a write of which more is known. */
+    public void takeEffect(TrafficLog log, long write, long step, int steps, boolean isUndo, WriteFacts facts) {
         boolean isPast = inheritedUndos.contains(write);
-        boolean undoes = isPast || (isUndo && (finding != null || !changes.isEmpty()));
-        put(write, new BakedChange(undoes ? Kind.UNDO : Kind.RELEASED, step, step + steps, false, excuse));
+        boolean undoes = isPast || (isUndo && (blame != null || !changes.isEmpty()));
+        boolean wasKnown = changes.containsKey(write);
+        BakedChange change = undoes ? add(write) : admit(log, write, step, facts);
+        change.enter(undoes ? Kind.UNDO : Kind.RELEASED, step, step + steps);
+        change.verdictStep = step + steps;
         verdicts.put(write, new BakeVerdict(BakeVerdict.Result.BAKING, ""));
-        if (undoes && !isPast) noteUndo(step);
+        if (undoes && !isPast) noteUndo(step, false);
         else fromStep = Math.min(fromStep, step + 1);
+        if (outage == null || !change.isHidden) return;
+        outage.noteWrite(step, reference);
+        if (wasKnown && !change.mayHaveRepaired() && outage.hasEndedBefore(log, step))
+            reveal(step, each -> each.equals(change));
     }
 
-    /** Returns the excuse of a write. Only the first look at the traffic counts, because the write itself can start an incident. */
-    private WriteExcuse admit(TrafficLog log, long write, long step, WriteExcuse claimed) {
-        BakedChange known = changes.get(write);
-        boolean isRepair = claimed.isRepair()
-                || (known == null ? hasIncident(log, step) : known.excuse().isRepair());
+    /** Only the first look at the traffic counts, because the write itself can start an incident. */
+    private BakedChange admit(TrafficLog log, long write, long step, WriteFacts facts) {
+        boolean isNew = !changes.containsKey(write);
+        Harm incident = isNew
+                ? IncidentRule.findBefore(log, step)
+                        .filter(each -> !each.isOnOneInstance())
+                        .map(Incident::harm)
+                        .orElse(null)
+                : null;
+        boolean isRepair = incident != null || (isNew && facts.isRepair());
         // The reference of a repair shows the incident, which would hide the harm of the next write.
-        if (hadRepair && !isRepair && known == null && finding == null && step > reference.step())
+        if (outage != null && isNew && !isRepair && blame == null && step > reference.step()) {
+            endOutage();
             replaceReference(log, step);
-        refreshReference(log, step);
-        refreshOtherWork(log, step);
-        hadRepair |= isRepair;
-        return isRepair ? claimed.inIncident() : claimed;
-    }
-
-    private boolean hasIncident(TrafficLog log, long step) {
-        boolean hadCanary = undoWasOfCanary || changes.values().stream().anyMatch(BakedChange::isOpen);
-        return IncidentRule.findBefore(log, step)
-                .filter(each -> !each.isOnOneInstance() || !hadCanary)
-                .isPresent();
-    }
-
-    /** A long rollout, or one write after another, must not keep a reference for ever, or one without history. */
-    private void refreshReference(TrafficLog log, long step) {
-        boolean isPoor = reference.isTooShort() || !reference.knowsLatest();
-        if (finding != null || step - reference.step() <= (isPoor ? 0 : TrafficLog.HOUR_STEPS)) return;
-        if (reference.isTooShort()) comparableFromStep = step;
-        replaceReference(log, step);
+        }
+        if (blame == null) refreshReference(log, step);
+        if (isRepair && outage == null) outage = new Outage(incident, log, step);
+        BakedChange change = add(write);
+        change.facts = facts;
+        change.isRepair |= isRepair;
+        change.isHidden |= isRepair;
+        return change;
     }
 
     /**
-     * Other work may have begun later than the requests, and would lack a reference for as long as writes follow each other. And a poison
-     * message that has arrived since the last write's time ended is already being retried.
+     * A long rollout, or one write after another, must not keep a reference for ever, or one without history. Other work may have begun later than
+     * the requests. And a poison message that has arrived since the last write's time ended is already being retried.
      */
-    private void refreshOtherWork(TrafficLog log, long step) {
-        if (finding != null || step <= reference.step()) return;
-        boolean isWatching = fromStep != NEVER || changes.values().stream().anyMatch(BakedChange::isOpen);
+    private void refreshReference(TrafficLog log, long step) {
+        if (step <= reference.step()) return;
+        if (reference.isTooShort()) comparableFromStep = step;
+        if (reference.isTooShort() || !reference.knowsLatest() || step - reference.step() > TrafficLog.HOUR_STEPS) {
+            replaceReference(log, step);
+            return;
+        }
+        boolean isWatching = fromStep != NEVER || has(BakedChange::isOpen);
         Reference fresh = log.readReference(step);
         for (WorkKind kind : WorkKind.OTHERS) {
             boolean isOutdated = !reference.select(kind).covers(Period.ALL) || (kind.isRetried() && !isWatching);
@@ -204,22 +207,22 @@ public final class Bake {
     private void replaceReference(TrafficLog log, long step) {
         reference = readReference(log, step);
         effects.forget();
-        hadRepair = false;
     }
 
     /** Notes the step of a tuning policy. It gets no verdict, but it can be a suspect. */
     public void noteTuningStep(long number, long step) {
-        put(number, new BakedChange(Kind.TUNING_STEP, step, step + CONTINUED_STEPS, true, WriteExcuse.NONE));
+        add(number).enter(Kind.TUNING_STEP, step, step + CONTINUED_STEPS);
         fromStep = Math.min(fromStep, step + 1);
     }
 
     /** Notes that a write in progress was rolled back. It gets a verdict only if the application does not recover. */
     public void rollBack(long write, long step, int steps) {
-        BakedChange before = changes.get(write);
-        put(write, new BakedChange(Kind.UNDO, step, step + steps, true, WriteExcuse.NONE));
-        if (inheritedUndos.contains(write)) return;
-        noteUndo(step);
-        undoWasOfCanary = before != null && before.kind() == Kind.ON_CANARY;
+        BakedChange change = add(write);
+        boolean wasOnCanary = change.kind == Kind.ON_CANARY;
+        change.enter(Kind.UNDO, step, step + steps);
+        change.isHidden = false;
+        if (blame != null) blame.withdraw(write);
+        if (!inheritedUndos.contains(write)) noteUndo(step, wasOnCanary);
     }
 
     /** Forgets a write that no instance has used. */
@@ -229,50 +232,56 @@ public final class Bake {
 
     /** Ends the time of a write that has been undone. It is no suspect for later harm. */
     public void withdraw(long write) {
-        BakedChange undone = changes.remove(write);
-        if (finding != null && finding.suspects.contains(write)) undoneSuspects.add(write);
-        nextSuspects = nextSuspects.stream().filter(each -> each != write).toList();
-        if (undone != null && !undone.judged())
-            verdicts.put(write, BakeVerdict.notJudged("it was undone before its bake time ended"));
+        if (blame != null) blame.withdraw(write);
+        drop(write, "it was undone before its bake time ended");
+    }
+
+    private void drop(long number, String reason) {
+        BakedChange change = changes.remove(number);
+        if (change != null && change.verdictStep != NEVER) verdicts.put(number, BakeVerdict.notJudged(reason));
     }
 
     /** Notes that the finding's tuning steps were taken back. If the harm lasts, the writes before it become the suspects. */
     public void takeStepsBack(long step) {
-        changes.values().removeIf(each -> each.kind() == Kind.TUNING_STEP);
-        noteUndo(step);
+        list(each -> each.kind == Kind.TUNING_STEP).forEach(this::withdraw);
+        noteUndo(step, false);
     }
 
-    /** Makes the writes before the harm its suspects, in place of tuning steps. Returns false if there are none. */
+    /** Blames the next suspect, in place of tuning steps. Returns false if there is none. */
     public boolean suspectWrites() {
-        if (finding == null || nextSuspects.isEmpty()) return false;
-        blameNextSuspects(finding.harm, finding.step);
+        return blame != null && blameNext(blame, blame.finding().harm);
+    }
+
+    private boolean blameNext(Blame open, Harm harm) {
+        if (!open.moveOn(harm)) return false;
+        open.finding().suspects.forEach(each -> markWorse(each, harm.describe()));
+        undo = null;
         return true;
     }
 
-    private void blameNextSuspects(Harm harm, long foundStep) {
-        finding = new Finding(harm, nextSuspects, foundStep, false);
-        nextSuspects.forEach(each -> markWorse(each, harm.describe()));
-        nextSuspects = List.of();
-        undoStep = NEVER;
-    }
-
-    private void noteUndo(long step) {
-        undoStep = step;
-        undoHasHelped = false;
-        undoWasOfCanary = false;
+    private void noteUndo(long step, boolean isOfCanary) {
+        undo = new UndoCheck(step, isOfCanary);
         fromStep = step + 1;
-        if (finding != null) finding = new Finding(finding.harm, finding.suspects, finding.step, false);
+        if (blame != null) blame.update(blame.finding().harm, false);
     }
 
-    private void put(long number, BakedChange change) {
-        changes.merge(number, change, BakedChange::continueAs);
-        if (changes.size() <= CHANGES_MAX) return;
-        long oldest = changes.entrySet().stream()
-                .min(Comparator.comparing(each -> each.getValue().kind() != Kind.TUNING_STEP))
-                .orElseThrow()
-                .getKey();
-        if (!Objects.requireNonNull(changes.remove(oldest)).judged())
-            verdicts.put(oldest, BakeVerdict.notJudged("too many writes followed it"));
+    private BakedChange add(long number) {
+        if (changes.size() == CHANGES_MAX && !changes.containsKey(number))
+            changes.values().stream()
+                    .min(Comparator.comparing(each -> each.kind != Kind.TUNING_STEP))
+                    .ifPresent(oldest -> drop(oldest.number, "too many writes followed it"));
+        return changes.computeIfAbsent(number, BakedChange::new);
+    }
+
+    private boolean has(Predicate<BakedChange> condition) {
+        return changes.values().stream().anyMatch(condition);
+    }
+
+    private List<Long> list(Predicate<BakedChange> condition) {
+        return changes.values().stream()
+                .filter(condition)
+                .map(each -> each.number)
+                .toList();
     }
 
     /** Returns whether a step has finished since the last {@link #check}. */
@@ -284,90 +293,124 @@ public final class Bake {
     public void check(TrafficLog log, Deaths deaths, Reaction reaction) {
         long now = log.step();
         checkedStep = now;
+        if (now - TrafficLog.MINUTE_STEPS > waitingStep) waitingStep = NEVER;
+        changes.values().forEach(each -> each.observe(log, reference));
+        if (outage != null) follow(outage, log);
         List<Period> steps = log.readSince(fromStep);
-        changes.replaceAll((number, each) -> isWorsening(each, log) ? each.markWorsened() : each);
-        changes.values().stream()
-                .filter(each -> each.excuse().isRepair())
-                .forEach(each -> IncidentRule.acceptRepair(log, each.step()));
-        if (finding != null) follow(finding, log, steps, deaths, reaction);
-        else if (isBaking(now))
-            findHarm(log, steps, deaths, reaction).ifPresent(found -> report(found, now, steps, reaction));
-        if (finding != null) log.ignoreSince(reference.step());
+        if (blame != null) follow(blame, log, steps, deaths);
+        else if (isBaking(now)) findHarm(log, steps, deaths).ifPresent(found -> report(found, now, steps));
+        if (blame != null) log.ignoreSince(reference.step());
 
-        changes.replaceAll((number, each) -> each.judged() || now <= each.endStep() ? each : judge(number, each, log));
+        for (BakedChange each : changes.values()) {
+            if (now <= each.verdictStep) continue;
+            verdicts.put(each.number, decideResult(each, log));
+            each.verdictStep = NEVER;
+        }
         // Harm that began in the time of a write takes up to two minutes to confirm.
-        changes.values().removeIf(each -> now - HarmRule.LASTING_STEPS > each.endStep());
-        if (!isBaking(now) && finding == null) {
+        changes.values()
+                .removeIf(each ->
+                        each.hasEnded(now - HarmRule.LASTING_STEPS) && (blame == null || !blame.concerns(each.number)));
+        if (!isBaking(now) && blame == null) {
             fromStep = NEVER;
-            undoStep = NEVER;
+            undo = null;
         }
     }
 
-    private static boolean isWorsening(BakedChange change, TrafficLog log) {
-        return change.isBlameless()
-                && log.step() >= change.step() + IncidentRule.REACTION_STEPS
-                && IncidentRule.hasCollapsedWith(log, change.step());
+    /** Makes suspects of the writes whose harm an incident can no longer hide. Harm that a repair has only lessened is still the incident's. */
+    private void follow(Outage open, TrafficLog log) {
+        long now = log.step();
+        for (BakedChange each : changes.values()) if (each.isRepair) IncidentRule.acceptRepair(log, each.step);
+        switch (open.follow(log, reference)) {
+            case ENDS -> {
+                reveal(now, each -> each.isHidden);
+                endOutage();
+            }
+            case EASES -> reveal(now, each -> each.isRepair && !each.hasEnded(now) && !each.mayHaveRepaired());
+            case LASTS -> {
+                Predicate<BakedChange> mayHaveHarmed = each -> each.isHidden
+                        && each.mayHaveRepaired()
+                        && (each.facts.test() == WriteFacts.Test.NOT_JUDGED || open.leavesOneRoute(log));
+                if (has(mayHaveHarmed)) reveal(now, mayHaveHarmed);
+                else if (open.isExpired(now)) endOutage();
+            }
+        }
+    }
+
+    private void reveal(long now, Predicate<BakedChange> selected) {
+        for (BakedChange each : changes.values())
+            if (each.kind == Kind.RELEASED && selected.test(each)) each.reveal(now);
+        reference = reference.withoutIncident();
+        if (blame == null) fromStep = now;
+    }
+
+    private void endOutage() {
+        outage = null;
+        changes.values().forEach(each -> each.isHidden = false);
     }
 
     /** A tuning step counts only beside a write in progress, which would otherwise be rolled back for the step's harm. */
     private boolean isBaking(long now) {
-        boolean hasOpenWrite = changes.values().stream().anyMatch(BakedChange::isOpen);
-        return changes.values().stream()
-                .anyMatch(each -> !each.isOpen()
-                        && now <= each.endStep() + 1
-                        && (hasOpenWrite || each.kind() != Kind.TUNING_STEP));
+        boolean hasOpenWrite = has(BakedChange::isOpen);
+        return waitingStep != NEVER
+                || has(each ->
+                        !each.isOpen() && !each.hasEnded(now - 1) && (hasOpenWrite || each.kind != Kind.TUNING_STEP));
     }
 
     /** Returns the harm to report. */
-    private Optional<Sighting> findHarm(TrafficLog log, List<Period> steps, Deaths deaths, Reaction reaction) {
-        return findEffect(log, steps, deaths, reaction)
-                .filter(each -> !each.excuse().isIntended());
+    private Optional<Sighting> findHarm(TrafficLog log, List<Period> steps, Deaths deaths) {
+        return findEffect(log, steps, deaths).filter(each -> !each.excuse().isIntended());
     }
 
-    private Optional<Sighting> findEffect(TrafficLog log, List<Period> steps, Deaths deaths, Reaction reaction) {
+    private Optional<Sighting> findEffect(TrafficLog log, List<Period> steps, Deaths deaths) {
         long last = log.step() - 1;
-        if (deaths.harm != null) return Optional.of(new Sighting(deaths.harm, last, WriteExcuse.NONE));
+        if (deaths.harm != null)
+            return Optional.of(Sighting.of(deaths.harm, last).naming(deaths.write));
         HarmRule rule = new HarmRule(reference, steps);
-        return apply(rule, log, steps)
+        Optional<Sighting> ofAll = apply(rule, log, steps)
                 .map(found -> Sighting.of(found, last))
-                .map(found -> effects.examine(found, listExcuses(found, reaction), rule, log));
+                .map(found -> effects.examine(found, Suspects.listExcuses(changes.values(), found), rule, log));
+        return findRelapse(log)
+                .map(relapse -> ofAll.map(each -> each.naming(relapse.write())).orElse(relapse))
+                .or(() -> ofAll);
     }
 
-    private List<WriteExcuse> listExcuses(Sighting found, Reaction reaction) {
-        return Suspects.select(changes, found.onsetStep(), true, clearsEarlier(found.harm(), reaction), false)
-                .writes()
-                .stream()
-                .map(each -> Objects.requireNonNull(changes.get(each)).excuse())
-                .toList();
-    }
-
-    private static boolean clearsEarlier(Harm harm, Reaction reaction) {
-        return reaction == Reaction.PROTECT && harm.isUndoable();
+    private Optional<Sighting> findRelapse(TrafficLog log) {
+        if (has(each -> each.kind == Kind.ON_CANARY)) return Optional.empty();
+        return changes.values().stream()
+                .filter(each -> each.kind == Kind.RELEASED)
+                .flatMap(each ->
+                        Relapse.find(each, reference, log, log.readSince(Math.max(fromStep, each.step + 1))).stream())
+                .filter(found -> Suspects.rank(changes.values(), found).stream()
+                        .limit(1)
+                        .anyMatch(each -> each.number == found.write()))
+                .findFirst();
     }
 
     private Optional<Found> apply(HarmRule rule, TrafficLog log, List<Period> steps) {
-        boolean isOverdue = isUndoOverdue(log.step());
+        UndoCheck last = undo;
+        boolean isOverdue = last != null && last.isOverdue(log.step());
         // An intended effect shows on some instances before the others.
         HarmRule ofInstances = hasIntendedWrite() ? rule.beyond(WriteExcuse.INTENDED) : rule;
         Optional<Found> remaining = isOverdue ? ofInstances.findOnInstances() : Optional.empty();
         return remaining
                 .filter(each -> isLimited(each.harm(), steps) && mayOutlastUndo(each, log))
                 .or(() -> rule.find(log.errors())
-                        .filter(each -> undoStep == NEVER || isOverdue || hasCauseBesideUndo(each.harm(), steps))
+                        .filter(each -> last == null || isOverdue || hasCauseBesideUndo(last, each.harm(), steps))
                         .filter(each -> !isLeftToStage(each.harm(), steps)));
     }
 
     /** Single instances are judged only for an undo. A later write must not be blamed for one that is stopped. */
     private boolean mayOutlastUndo(Found found, TrafficLog log) {
-        return finding != null
-                || !hasWriteSinceUndo()
-                || Sighting.of(found, log.step() - 1).onsetStep() <= undoStep + TrafficLog.MINUTE_STEPS;
+        return blame != null
+                || undo == null
+                || !hasWriteSince(undo)
+                || Sighting.of(found, log.step() - 1).onsetStep() <= undo.step + TrafficLog.MINUTE_STEPS;
     }
 
     /** The stage of a protected write judges its own canaries. Their harm says nothing about the writes before it. */
     private boolean isLeftToStage(Harm harm, List<Period> steps) {
-        return finding == null
-                && changes.values().stream().anyMatch(each -> each.kind() == Kind.ON_CANARY)
+        return blame == null
+                && has(each -> each.kind == Kind.ON_CANARY)
                 && HarmSpread.movesAlone(harm, steps, reference);
     }
 
@@ -379,162 +422,177 @@ public final class Bake {
                         !harm.instances().contains(each) && all.get(each).done() > 0);
     }
 
-    private boolean isUndoOverdue(long now) {
-        return undoStep != NEVER && now > undoStep + HarmRule.LASTING_STEPS;
-    }
-
     private boolean hasIntendedWrite() {
-        return changes.values().stream().anyMatch(each -> each.excuse().isIntended());
+        return has(each -> each.facts.excuse().isIntended());
     }
 
-    private boolean hasWriteSinceUndo() {
-        return changes.values().stream().anyMatch(each -> each.isWrite() && each.step() >= undoStep);
+    private boolean hasWriteSince(UndoCheck last) {
+        return has(each -> each.isWrite() && each.sinceStep() >= last.step);
     }
 
     /** The rollback of a canary was never meant to repair what a released write does to all instances. */
-    private boolean hasCauseBesideUndo(Harm harm, List<Period> steps) {
-        return hasWriteSinceUndo()
-                || (undoWasOfCanary
-                        && changes.values().stream().anyMatch(each -> each.kind() == Kind.RELEASED && !each.judged())
+    private boolean hasCauseBesideUndo(UndoCheck last, Harm harm, List<Period> steps) {
+        return hasWriteSince(last)
+                || (last.isOfCanary
+                        && has(each -> each.kind == Kind.RELEASED && each.verdictStep != NEVER)
                         && RecoveryRule.isWidespread(harm, steps));
     }
 
-    private void report(Sighting found, long now, List<Period> steps, Reaction reaction) {
+    /**
+     * Returns whether more evidence is about to come. The harm may grow or end with a write that has just been made. And lesser harm that began well
+     * after a write had passed its test is more likely a short outage, so it must fill the whole two minutes.
+     */
+    private boolean awaitsEvidence(Sighting found, List<BakedChange> ranked, long now) {
+        waitingStep = Math.min(waitingStep, now);
+        long onset = found.onsetStep();
+        boolean hasNewer = has(each -> each.isWrite()
+                && each.kind != Kind.ON_CANARY
+                && each.trend == null
+                && each.step > Math.max(onset, now - TrafficLog.MINUTE_STEPS));
+        boolean isLate = !found.harm().sure()
+                && found.write() == 0
+                && ranked.stream()
+                        .limit(1)
+                        .anyMatch(each -> each.facts.test() == WriteFacts.Test.PASSED && !each.isPrompt(onset));
+        return now < waitingStep + (hasNewer ? TrafficLog.MINUTE_STEPS : isLate ? LATE_STEPS : 0);
+    }
+
+    private void report(Sighting found, long now, List<Period> steps) {
+        List<BakedChange> ranked = Suspects.rank(changes.values(), found);
+        if (awaitsEvidence(found, ranked, now)) return;
+        waitingStep = NEVER;
         Harm harm = found.harm();
-        // An application can recover while one of its many instances does not.
-        boolean isOld = !undoHasHelped || !harm.instances().isEmpty();
         UndoRule rule = UndoRule.of(found, reference, steps);
-        // A value that only a canary had is taken back during any outage, and says nothing about the other instances.
-        boolean mayRemain =
-                !undoWasOfCanary || rule.isConfined() || !harm.instances().isEmpty();
-        boolean followsUndo = undoStep != NEVER && isOld && mayRemain && !hasCauseBesideUndo(harm, steps);
-        Suspects recent = Suspects.select(
-                changes,
-                found.onsetStep(),
-                harm.symptom() == Symptom.DIES,
-                clearsEarlier(harm, reaction),
-                RecoveryRule.isWidespread(harm, steps));
-        SortedSet<Long> suspects =
-                new TreeSet<>(finding == null || finding.harm.mayBeRetries() ? List.of() : finding.suspects);
-        // The report of deaths names the write itself.
-        boolean suspectsSteps =
-                harm.symptom() != Symptom.DIES && !recent.tuningSteps().isEmpty();
-        if (suspectsSteps) {
-            suspects.addAll(recent.tuningSteps());
-            nextSuspects = recent.writes();
-        } else if (!recent.testedWrites().isEmpty()) nextSuspects = recent.testedWrites();
-        if (!suspectsSteps || reaction == Reaction.REPORT || !recent.onlyStepsArePrompt())
-            suspects.addAll(recent.writes());
-        if (!undoneSuspects.containsAll(suspects)) suspects.removeAll(undoneSuspects);
-        if (suspects.isEmpty() && !followsUndo) return;
-        finding = new Finding(harm, List.copyOf(suspects), finding == null ? now : finding.step, followsUndo);
-        undoRule = rule;
-        mayBeIntended = WriteExcuse.INTENDED.mayCover(harm)
+        // An application can recover while one of its many instances does not. And a value that only a canary had is
+        // taken back during any outage, and says nothing about the other instances.
+        boolean followsUndo = undo != null
+                && harm.kind().isOwn()
+                && (!undo.hasRecovered || !harm.instances().isEmpty())
+                && (!undo.isOfCanary || rule.isLimited())
+                && !hasCauseBesideUndo(undo, harm, steps);
+        if (followsUndo && rule.isLimited()) ranked = List.of();
+        if (blame == null && ranked.isEmpty() && !followsUndo) return;
+        if (blame == null) blame = new Blame(new Finding(harm, List.of(), now, false), rule);
+        else clearIfInVain(blame, false);
+        boolean mayBeIntended = WriteExcuse.INTENDED.mayCover(harm)
                 && new HarmRule(reference, steps)
                         .beyond(WriteExcuse.INTENDED)
                         .find(new ErrorHistory())
                         .isEmpty();
-        suspects.forEach(each -> markWorse(each, harm.describe()));
+        blame.accuse(ranked, rule, mayBeIntended);
+        List<Long> accused = blame.listAccused();
+        blame.update(harm, followsUndo || (accused.isEmpty() && blame.finding().outlastsUndo));
+        accused.forEach(each -> markWorse(each, harm.describe()));
         if (followsUndo) markUndosFailed(harm);
-        else undoStep = NEVER;
+        else if (!accused.isEmpty()) undo = null;
     }
 
-    private void follow(Finding open, TrafficLog log, List<Period> steps, Deaths deaths, Reaction reaction) {
+    private void follow(Blame open, TrafficLog log, List<Period> steps, Deaths deaths) {
         long now = log.step();
+        Finding finding = open.finding();
+        if (undo != null) undo.observe(finding.harm, log, reference);
         // Harm is found after a minute at the earliest. Older steps may be from before it.
-        List<Period> sinceHarm = log.readSince(Math.max(fromStep, open.step - TrafficLog.MINUTE_STEPS));
-        boolean recovered = open.harm.symptom() == Symptom.DIES
+        List<Period> sinceHarm = log.readSince(Math.max(fromStep, finding.step - TrafficLog.MINUTE_STEPS));
+        boolean recovered = finding.harm.symptom() == Symptom.DIES
                 ? deaths.harm == null
                         && deaths.hasInstances
                         && (steps.size() >= TrafficLog.MINUTE_STEPS || !log.isReporting())
-                : RecoveryRule.hasRecovered(open.harm, sinceHarm, log);
+                : RecoveryRule.hasRecovered(finding.harm, sinceHarm, log);
         recovered = recovered && !RecoveryRule.showsSymptom(reference, steps);
-        if (recovered || isExpired(open.harm, now - open.step) || isNowIntended(log, steps, deaths, reaction)) {
-            hasRecovered = recovered;
-            // An undo has helped while the other suspects stayed active.
-            if (recovered && undoStep != NEVER && !undoWasOfCanary)
-                changes.entrySet()
-                        .removeIf(each ->
-                                each.getValue().kind() == Kind.RELEASED && open.suspects.contains(each.getKey()));
-            finding = null;
-            undoneSuspects.clear();
-            nextSuspects = List.of();
-            fromStep = Math.max(fromStep, now - TrafficLog.MINUTE_STEPS);
-            // The next write that causes these errors must be noticed too.
-            if (recovered) log.errors().forgetSince(reference.step());
-            undoHasHelped = true;
-            return;
-        }
-        if (isUndoOverdue(now) && !open.outlastsUndo) {
-            Harm harm =
-                    findHarm(log, steps, deaths, reaction).map(Sighting::harm).orElse(null);
-            // Without new evidence, the application may only be too quiet to show its recovery.
-            if (harm == null && (open.harm.symptom() != Symptom.DIES || deaths.hasInstances)) return;
-            if (harm != null && reaction != Reaction.REPORT && !nextSuspects.isEmpty()) {
-                blameNextSuspects(harm, open.step);
-                return;
-            }
-            finding = new Finding(harm == null ? open.harm : harm, open.suspects, open.step, true);
-            markUndosFailed(finding.harm);
-        } else if (isBaking(now) && (undoStep == NEVER || hasWriteSinceUndo())) {
-            findHarm(log, steps, deaths, reaction)
+        if (recovered || isExpired(finding.harm, now - finding.step) || isNowIntended(log, steps, deaths)) {
+            end(open, log, recovered);
+        } else if (undo != null && undo.isOverdue(now) && !finding.outlastsUndo) {
+            checkUndo(open, findHarm(log, steps, deaths).orElse(null), now, steps, deaths);
+        } else if (isBaking(now) && (undo == null || hasWriteSince(undo))) {
+            findHarm(log, steps, deaths)
                     .filter(each -> replaces(each, open, steps))
-                    .ifPresent(each -> report(each, now, steps, reaction));
+                    .ifPresent(each -> report(each, now, steps));
         }
     }
 
+    private void end(Blame open, TrafficLog log, boolean recovered) {
+        hasRecovered = recovered;
+        if (recovered) {
+            clearIfInVain(open, false);
+            // The undo of another write has helped while the suspects stayed.
+            if (undo != null && !undo.isOfCanary)
+                list(each -> each.kind == Kind.RELEASED
+                                && open.finding().suspects.contains(each.number))
+                        .forEach(changes::remove);
+            // The next write that causes these errors must be noticed too.
+            log.errors().forgetSince(reference.step());
+        }
+        if (undo != null) undo.hasRecovered = true;
+        blame = null;
+        fromStep = Math.max(fromStep, log.step() - TrafficLog.MINUTE_STEPS);
+    }
+
+    /** Decides what it means that the application has not recovered two minutes after an undo. */
+    private void checkUndo(Blame open, @Nullable Sighting found, long now, List<Period> steps, Deaths deaths) {
+        // Without new evidence, the application may only be too quiet to show its recovery.
+        if (found == null && (open.finding().harm.symptom() != Symptom.DIES || deaths.hasInstances)) return;
+        if (found != null && !UndoRule.of(found, reference, steps).isLimited()) {
+            clearIfInVain(open, true);
+            if (open.hasNewSuspect(Suspects.rank(changes.values(), found))) {
+                report(found, now, steps);
+                return;
+            }
+            if (open.listAccused().isEmpty() && blameNext(open, found.harm())) return;
+        }
+        open.update(found == null ? open.finding().harm : found.harm(), true);
+        markUndosFailed(open.finding().harm);
+    }
+
+    /** A later write may hide what the undo has done, if it came at the same time or has made the application worse. */
+    private void clearIfInVain(Blame open, boolean harmRemains) {
+        UndoCheck last = undo;
+        if (last == null || !last.wasInVain(harmRemains)) return;
+        if (has(each -> each.kind == Kind.RELEASED
+                && each.step > open.rule().found().onsetStep()
+                && (each.trend == Trend.WORSE
+                        || Math.abs(each.step - last.step) < Trend.countSteps(reference.stepsPerReport())))) return;
+        open.clearUndone().forEach(each -> verdicts.put(each, BakeVerdict.CLEARED));
+    }
+
     /** Returns whether somebody has declared the harm of the open finding as intended. */
-    private boolean isNowIntended(TrafficLog log, List<Period> steps, Deaths deaths, Reaction reaction) {
+    private boolean isNowIntended(TrafficLog log, List<Period> steps, Deaths deaths) {
         return hasIntendedWrite()
-                && findEffect(log, steps, deaths, reaction)
+                && findEffect(log, steps, deaths)
                         .filter(each -> each.excuse().isIntended())
                         .isPresent();
     }
 
-    private boolean replaces(Sighting found, Finding open, List<Period> steps) {
-        boolean hasNewSuspect = changes.entrySet().stream()
-                .anyMatch(each -> each.getValue().worsened()
-                        && each.getValue().step() <= found.onsetStep()
-                        && found.onsetStep() < each.getValue().endStep()
-                        && !open.suspects.contains(each.getKey()));
+    private boolean replaces(Sighting found, Blame open, List<Period> steps) {
+        UndoRule before = open.rule();
+        UndoRule rule = UndoRule.of(found, reference, steps);
         // Late harm shows first on the former canary, which has had the value longest.
-        boolean hasSpread = undoRule.isConfined()
-                && found.harm().isUndoable()
-                && !UndoRule.of(found, reference, steps).isConfined();
-        return hasNewSuspect
-                || hasSpread
-                || found.harm().exceeds(open.harm)
-                || (undoRule.isExcused() && !found.isExcused() && found.harm().isUndoable());
+        boolean hasSpread = before.isConfined() && !rule.isConfined();
+        return (!rule.isLimited() && open.hasNewSuspect(Suspects.rank(changes.values(), found)))
+                || found.harm().exceeds(open.finding().harm)
+                || (found.write() != 0 && before.found().write() == 0)
+                || (found.harm().isUndoable() && (hasSpread || (before.found().isExcused() && !found.isExcused())));
     }
 
     private void markUndosFailed(Harm harm) {
-        for (long number : List.copyOf(changes.keySet()))
-            if (Objects.requireNonNull(changes.get(number)).kind() == Kind.UNDO)
-                markWorse(number, "not recovered: " + harm.describe());
+        list(each -> each.kind == Kind.UNDO).forEach(each -> markWorse(each, "not recovered: " + harm.describe()));
     }
 
     private void markWorse(long number, String detail) {
-        changes.computeIfPresent(number, (same, change) -> change.markJudged());
+        Stream.ofNullable(changes.get(number)).forEach(each -> each.verdictStep = NEVER);
         verdicts.put(number, new BakeVerdict(BakeVerdict.Result.WORSE, detail));
     }
 
-    private BakedChange judge(long number, BakedChange write, TrafficLog log) {
-        verdicts.put(number, decideResult(write, log));
-        return write.markJudged();
-    }
-
     private BakeVerdict decideResult(BakedChange write, TrafficLog log) {
-        if (finding != null) return BakeVerdict.notJudged("the application was already worse");
-        if (reference.isTooShort() || write.step() < comparableFromStep)
+        if (blame != null) return BakeVerdict.notJudged("the application was already worse");
+        if (reference.isTooShort() || write.step < comparableFromStep)
             return BakeVerdict.notJudged(BakeVerdict.TOO_LITTLE_HISTORY);
-        long first = Math.max(write.step() + 1, fromStep == NEVER ? 0 : fromStep);
-        List<Period> steps = log.readSince(first);
-        if (write.excuse().isRepair() && !write.excuse().isIntended())
+        if (write.isRepair && !write.facts.excuse().isIntended())
             return IncidentRule.find(log).isPresent()
                     ? BakeVerdict.notJudged("the application was already failing, and still is")
-                    : new QuietResult(reference, Period.takeNewest(steps, HarmRule.LASTING_STEPS), log)
+                    : new QuietResult(reference, log.readSince(log.step() - HarmRule.LASTING_STEPS), log)
                             .decide()
                             .withRemark("the application was failing before the write");
+        List<Period> steps = log.readSince(Math.max(write.step + 1, fromStep == NEVER ? 0 : fromStep));
         return effects.explain(new QuietResult(reference, steps, log).decide());
     }
 
@@ -545,12 +603,8 @@ public final class Bake {
 
     /** Returns the undos and rollbacks that were followed by a recovery or by the harm of a later write, for the next leader. */
     public List<Long> listPastUndos() {
-        long pendingStep = undoHasHelped ? NEVER : undoStep;
-        return changes.entrySet().stream()
-                .filter(each ->
-                        each.getValue().kind() == Kind.UNDO && each.getValue().step() < pendingStep)
-                .map(Map.Entry::getKey)
-                .toList();
+        long pendingStep = undo == null || undo.hasRecovered ? NEVER : undo.step;
+        return list(each -> each.kind == Kind.UNDO && each.step < pendingStep);
     }
 
     /** Returns the step at which the reference ends. */
@@ -565,7 +619,13 @@ public final class Bake {
 
     /** Returns the harm that has not ended. */
     public Optional<Finding> finding() {
-        return Optional.ofNullable(finding);
+        return Optional.ofNullable(blame).map(Blame::finding);
+    }
+
+    /** Returns the recent writes that are in effect and that the finding does not blame, oldest first. */
+    public List<Long> listOthers() {
+        return list(each ->
+                each.isWrite() && (blame == null || !blame.finding().suspects.contains(each.number)));
     }
 
     /** Returns the write that the automatic undo should take back for the finding, or why there is none. */
@@ -575,22 +635,20 @@ public final class Bake {
 
     /** @param isSelective whether a write is meant for only some instances, so that harm to a single one fits it */
     public UndoChoice chooseUndo(LongPredicate isSelective) {
-        return finding == null || finding.outlastsUndo
-                ? UndoChoice.refuse("no write is a suspect")
-                : undoRule.choose(finding.harm, finding.suspects, changes, isSelective);
+        if (blame == null || blame.finding().outlastsUndo || blame.listAccused().isEmpty())
+            return UndoChoice.refuse("no write is a suspect");
+        long write = blame.listAccused().getLast();
+        return blame.rule().choose(write, changes.get(write), isSelective.test(write));
     }
 
     /** Returns whether {@link WriteExcuse#INTENDED} would have covered the finding. */
     public boolean mayBeIntended() {
-        return mayBeIntended;
+        return blame != null && blame.mayBeIntended();
     }
 
     /** Returns the recent writes that were made during an incident. */
     public List<Long> listRepairs() {
-        return changes.entrySet().stream()
-                .filter(each -> each.getValue().excuse().isRepair())
-                .map(Map.Entry::getKey)
-                .toList();
+        return list(each -> each.isRepair);
     }
 
     /** Returns whether the last finding ended with a recovery. Otherwise it has expired, or was declared as intended. */
@@ -612,7 +670,7 @@ public final class Bake {
         // The reference is from before the first of the recent writes.
         List<Period> sinceBefore = log.readSince(writeStep - TrafficLog.MINUTE_STEPS);
         if (sinceBefore.size() > log.step() - writeStep)
-            known.addAll(sinceBefore.get(0).instances().names());
+            known.addAll(sinceBefore.getFirst().instances().names());
         return 2 * newest.limitTo(known).total().all()
                         <= usualShare * newest.total().all()
                 && newest.total().all() > 0;
@@ -627,12 +685,10 @@ public final class Bake {
 
     /** Returns whether a write or a tuning step is recent, in progress or a suspect. */
     public boolean concerns(long number) {
-        return changes.containsKey(number)
-                || nextSuspects.contains(number)
-                || (finding != null && finding.suspects.contains(number));
+        return changes.containsKey(number) || (blame != null && blame.concerns(number));
     }
 
     public boolean isOver() {
-        return finding == null && changes.values().stream().allMatch(each -> each.kind() == Kind.TUNING_STEP);
+        return blame == null && !has(each -> each.kind != Kind.TUNING_STEP);
     }
 }

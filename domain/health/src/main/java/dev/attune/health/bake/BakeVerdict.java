@@ -8,6 +8,10 @@ import java.util.Locale;
  * @param detail the figures, or why there are none
  */
 public record BakeVerdict(Result result, String detail) {
+    /** The result of a write whose undo has made no difference. */
+    public static final BakeVerdict CLEARED =
+            notJudged("it was probably not the cause, because the harm outlasted its undo");
+
     static final String TOO_LITTLE_HISTORY = "too little history before the write, as after a change of leader";
 
     /** The results. The names are stored. */

@@ -1,16 +1,16 @@
 package dev.attune.health.bake;
 
-/**
- * A write or a tuning step in a {@link Bake}.
- *
- * @param step when it took effect, or began
- * @param endStep the end of its time; {@link Long#MAX_VALUE} while it is in progress
- * @param judged whether it needs no further verdict, unless it becomes a suspect
- * @param hadCanary whether a canary got it before the other instances
- * @param worsened whether it is a repair with which the application got clearly worse
- */
-record BakedChange(
-        Kind kind, long step, long endStep, boolean judged, WriteExcuse excuse, boolean hadCanary, boolean worsened) {
+import dev.attune.health.work.Reference;
+import dev.attune.health.work.TrafficLog;
+import org.jspecify.annotations.Nullable;
+
+/** A write or a tuning step in a {@link Bake}. Not thread-safe. */
+final class BakedChange {
+    static final long NEVER = Long.MAX_VALUE;
+
+    /** Harm that begins within 30 seconds of a change began with it. */
+    private static final int PROMPT_STEPS = 3;
+
     enum Kind {
         /** Only one instance has it. */
         ON_CANARY,
@@ -22,8 +22,49 @@ record BakedChange(
         TUNING_STEP
     }
 
-    BakedChange(Kind kind, long step, long endStep, boolean judged, WriteExcuse excuse) {
-        this(kind, step, endStep, judged, excuse, kind == Kind.ON_CANARY, false);
+    final long number;
+    Kind kind = Kind.IN_PROGRESS;
+    /** When it took effect, or began. */
+    long step;
+    /** When it gets its verdict; {@link #NEVER} while it is in progress, and once it has one. */
+    long verdictStep = NEVER;
+
+    WriteFacts facts = WriteFacts.NONE;
+    /** Whether it was made during an incident. */
+    boolean isRepair;
+    /** Whether that incident still hides what it does. */
+    boolean isHidden;
+    /** How the application changed when it was released; null until that is known. */
+    @Nullable Trend trend;
+
+    // Harm in this time may be its work.
+    private long fromStep = NEVER;
+    private long untilStep;
+
+    BakedChange(long number) {
+        this.number = number;
+    }
+
+    void enter(Kind next, long now, long endStep) {
+        fromStep = kind == Kind.IN_PROGRESS ? Math.min(fromStep, now) : now;
+        kind = next;
+        step = now;
+        untilStep = endStep;
+    }
+
+    /** Looks at the application once its release has had the time to show. An incident does not hide a write that makes it worse at once. */
+    void observe(TrafficLog log, Reference reference) {
+        if (kind != Kind.RELEASED || trend != null || log.step() < step + Trend.countSteps(reference.stepsPerReport()))
+            return;
+        trend = Trend.across(log, step, reference);
+        if (trend == Trend.WORSE) isHidden = false;
+    }
+
+    /** Makes it a suspect for the harm from a step on, because its incident no longer explains that. */
+    void reveal(long now) {
+        isHidden = false;
+        fromStep = now;
+        untilStep = Math.max(untilStep, now + Bake.CONTINUED_STEPS);
     }
 
     boolean isOpen() {
@@ -35,28 +76,33 @@ record BakedChange(
         return isOpen() || kind == Kind.RELEASED;
     }
 
-    /** Returns whether the harm after it is that of the incident before it. */
-    boolean isBlameless() {
-        return excuse.isRepair() && !worsened;
+    /** Returns whether an incident eased when it was released, or on its canary. */
+    boolean mayHaveRepaired() {
+        return isRepair && (trend == Trend.BETTER || facts.test() == WriteFacts.Test.PASSED);
     }
 
-    BakedChange markJudged() {
-        return new BakedChange(kind, step, endStep, true, excuse, hadCanary, worsened);
+    /** Returns when it took effect, or when its incident stopped hiding it. */
+    long sinceStep() {
+        return Math.max(step, fromStep);
     }
 
-    BakedChange markWorsened() {
-        return new BakedChange(kind, step, endStep, judged, excuse, hadCanary, true);
+    /** Returns whether the application got worse with it, or stayed harmed after its incident had eased. */
+    boolean explainsLastingHarm() {
+        return trend == Trend.WORSE || fromStep > step;
     }
 
-    /** Returns the next state of the same change. */
-    BakedChange continueAs(BakedChange next) {
-        return new BakedChange(
-                next.kind,
-                next.step,
-                next.endStep,
-                next.judged,
-                next.excuse,
-                hadCanary || next.hadCanary,
-                next.worsened);
+    /** Returns whether its time had ended before a step. */
+    boolean hasEnded(long now) {
+        return !isHidden && now > untilStep;
+    }
+
+    /** Returns whether it can explain harm that had begun by a step. */
+    boolean fits(long onset) {
+        return onset < untilStep && (fromStep <= onset || trend == Trend.WORSE);
+    }
+
+    /** Returns whether harm that it fits began or grew with it. The start of a hang is only roughly known. */
+    boolean isPrompt(long onset) {
+        return onset - sinceStep() <= (trend == Trend.WORSE ? TrafficLog.MINUTE_STEPS : PROMPT_STEPS);
     }
 }

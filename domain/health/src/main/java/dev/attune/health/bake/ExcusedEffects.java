@@ -25,7 +25,7 @@ final class ExcusedEffects {
         log.acceptPresent();
         if (excuse.isIntended()) intended = found.harm();
         else if (!excuse.mayCover(found.harm())) return found;
-        return new Sighting(found.harm(), found.onsetStep(), excuse);
+        return new Sighting(found.harm(), found.onsetStep(), excuse, 0);
     }
 
     private WriteExcuse chooseExcuse(Harm harm, List<WriteExcuse> excuses) {

@@ -16,16 +16,11 @@ import java.util.Optional;
  * hour. A service that always fails a little is in none.
  */
 public final class IncidentRule {
-    /** After so many steps, the traffic shows whether a repair made an incident worse. */
-    static final int REACTION_STEPS = 4;
 
     // Fewer say too little about the usual durations, unless the whole history has no more.
     private static final int USUAL_REQUESTS_MIN = 100;
     private static final int COMPARED_STEPS = 2;
     private static final int SETTLING_STEPS = 6;
-    private static final double FIRST_FAILURES_SHARE = 0.25;
-    private static final double COLLAPSE_SHARE = 0.25;
-    private static final double COLLAPSE_POINTS = 0.3;
 
     private IncidentRule() {}
 
@@ -90,23 +85,5 @@ public final class IncidentRule {
     /** Returns NaN if nothing has ended. */
     private static double measureLosses(Work work) {
         return (work.errors() + work.abandoned()) / work.all();
-    }
-
-    /**
-     * Returns whether failures began, or most of the remaining successes ended at once with a write, {@link #REACTION_STEPS} ago. An incident that grows does so
-     * gradually, and slowness does not count, because a longer timeout turns failures into slow successes.
-     */
-    static boolean hasCollapsedWith(TrafficLog log, long writeStep) {
-        Work before =
-                Period.sumNewest(readBefore(log, writeStep), COMPARED_STEPS).total();
-        // The reports of the next step may still begin before the write.
-        Work after = Period.sumNewest(readBefore(log, writeStep + REACTION_STEPS), COMPARED_STEPS)
-                .total();
-        double shareAfter = after.all() == 0 ? 0 : after.done() / after.all();
-        boolean isFirstFailure = before.errors() == 0 && after.errors() > FIRST_FAILURES_SHARE * after.all();
-        return before.done() >= HarmRule.REQUESTS_MIN
-                && (isFirstFailure
-                        || (after.done() < COLLAPSE_SHARE * before.done()
-                                && before.done() / before.all() - shareAfter >= COLLAPSE_POINTS));
     }
 }

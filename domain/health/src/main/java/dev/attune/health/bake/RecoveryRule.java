@@ -35,7 +35,27 @@ final class RecoveryRule {
             return isWell(harm, steps, each -> each.select(harm.kind()).get(harm.subject()));
         return harm.instances().stream()
                 .allMatch(name -> hasLeft(name, steps)
-                        || isWell(harm, steps, each -> each.instances().get(name)));
+                        || isWell(
+                                harm,
+                                steps,
+                                each -> each.select(harm.kind()).instances().get(name)));
+    }
+
+    /** Returns whether the steps from one on show most of the harm. Instances take their time to start and to get ready, so that never counts. */
+    static boolean lasts(Harm harm, TrafficLog log, long first) {
+        Period period = Period.sum(log.readSince(first)).select(harm.kind());
+        Work now = harm.instances().isEmpty()
+                ? period.get(harm.subject())
+                : period.limitTo(harm.instances()).total();
+        double half = (harm.before() + harm.after()) / 2;
+        return switch (harm.symptom()) {
+            case FAILS, REJECTS, ABANDONED, REDIRECTS ->
+                now.all() >= REQUESTS_MIN && harm.symptom().measureShare(now) > half;
+            case SLOWS -> now.timed() >= REQUESTS_MIN && now.meanSeconds() > half;
+            case SILENT -> period.isHeard() && now.all() == 0 && harm.before() >= HarmRule.SILENCED_REQUESTS_MIN;
+            case NEW_ERROR -> log.errors().findLastStep(harm.subject()) >= first;
+            default -> false;
+        };
     }
 
     /** Returns whether the last minute shows any symptom. A slow dependency that begins to time out has not recovered. */
@@ -46,7 +66,10 @@ final class RecoveryRule {
                         > now.total().all();
         return (mostFail && !reference.covers(Period.ALL))
                 || new HarmRule(reference, steps).showsSymptom(now)
-                || new HarmRule(reference, steps).findOnOtherWork().isPresent();
+                || new HarmRule(reference, steps)
+                        .findOnOtherWork()
+                        .filter(each -> each.harm().kind().isOwn())
+                        .isPresent();
     }
 
     /** Returns whether the last minute shows the harm on several instances. */

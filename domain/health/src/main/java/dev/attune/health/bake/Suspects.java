@@ -1,71 +1,61 @@
 package dev.attune.health.bake;
 
-import java.util.LinkedHashMap;
+import dev.attune.health.bake.BakedChange.Kind;
+import dev.attune.health.work.Symptom;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
-/**
- * The changes that may have caused some harm, each list oldest first.
- *
- * @param testedWrites those that are left out of the writes, because they passed a canary and the harm came with a later write that had none
- * @param tuningSteps those after which the harm began within 30 seconds. A policy may take a step every minute, so an earlier one says little
- * @param onlyStepsArePrompt whether the harm began that soon after a step, and after no write
- */
-record Suspects(List<Long> writes, List<Long> testedWrites, List<Long> tuningSteps, boolean onlyStepsArePrompt) {
-    private static final int PROMPT_STEPS = 3;
+/** Ranks the changes that may have caused some harm. */
+final class Suspects {
+    private Suspects() {}
 
     /**
-     * @param countsRepairs whether a write is a suspect even if the application was failing before it
-     * @param clearsEarlier whether a write after which the harm began within 30 seconds clears those that had run for two minutes by then
-     * @param isWidespread whether several instances are harmed, which a write on one canary does not explain
+     * Returns the likeliest first. That is the newest write that fits the start of the harm, but a tuning step is cheaper to take back. If the harm
+     * began with a released write, the writes that had run well until then are left out.
      */
-    static Suspects select(
-            Map<Long, BakedChange> changes,
-            long onset,
-            boolean countsRepairs,
-            boolean clearsEarlier,
-            boolean isWidespread) {
-        Map<Long, BakedChange> before = new LinkedHashMap<>(changes);
-        before.values().removeIf(each -> each.step() > onset || onset >= each.endStep());
-        List<Long> tuningSteps = before.entrySet().stream()
-                .filter(each -> each.getValue().kind() == BakedChange.Kind.TUNING_STEP
-                        && onset - each.getValue().step() <= PROMPT_STEPS)
-                .map(Map.Entry::getKey)
+    static List<BakedChange> rank(Collection<BakedChange> changes, Sighting found) {
+        long onset = found.onsetStep();
+        Symptom symptom = found.harm().symptom();
+        List<BakedChange> fitting = changes.stream()
+                .filter(each -> each.kind != Kind.UNDO && each.fits(onset))
+                .sorted(Comparator.comparingLong(BakedChange::sinceStep))
+                .toList()
+                .reversed();
+        if (symptom == Symptom.DIES)
+            return fitting.stream().filter(each -> each.number == found.write()).toList();
+        // A policy may take a step every minute, so an earlier one says little.
+        List<BakedChange> ranked = new ArrayList<>(fitting.stream()
+                .filter(each -> each.kind == Kind.TUNING_STEP && each.isPrompt(onset))
+                .toList());
+        List<BakedChange> writes = fitting.stream()
+                .filter(each -> each.isWrite() && !each.isHidden)
                 .toList();
-
-        before.values().removeIf(each -> !each.isWrite() || (each.isBlameless() && !countsRepairs));
-        if (clearsEarlier && hasPrompt(before, onset)) {
-            long latest =
-                    before.values().stream().mapToLong(BakedChange::step).max().orElseThrow();
-            before.values().removeIf(each -> !each.isOpen() && each.step() <= latest - HarmRule.LASTING_STEPS);
-        }
-        boolean hasOtherCause = !tuningSteps.isEmpty()
-                || before.values().stream().anyMatch(each -> each.kind() != BakedChange.Kind.ON_CANARY);
-        // During an incident, a stage takes its value back, and judges the write itself.
-        if ((isWidespread && hasOtherCause)
-                || changes.values().stream().anyMatch(each -> each.excuse().isRepair()))
-            before.values().removeIf(each -> each.kind() == BakedChange.Kind.ON_CANARY);
-        List<Long> tested = clearsEarlier ? listTested(before, onset) : List.of();
-        tested.forEach(before::remove);
-        return new Suspects(
-                List.copyOf(before.keySet()), tested, tuningSteps, !tuningSteps.isEmpty() && !hasPrompt(before, onset));
+        boolean hasPrompt = writes.stream().anyMatch(each -> each.kind != Kind.ON_CANARY && each.isPrompt(onset));
+        // A canary explains the harm of other instances only if nothing else began with it. The log does not say whose
+        // an error is.
+        if (!hasPrompt && ranked.isEmpty())
+            writes.stream()
+                    .filter(each ->
+                            each.kind == Kind.ON_CANARY && (each.isPrompt(onset) || symptom == Symptom.NEW_ERROR))
+                    .forEach(ranked::add);
+        writes.stream()
+                .filter(each -> each.kind != Kind.ON_CANARY
+                        && (!hasPrompt || each.isPrompt(onset) || each.trend == Trend.WORSE))
+                .sorted(Comparator.comparing((BakedChange each) -> !each.isPrompt(onset) || each.trend != Trend.WORSE)
+                        .thenComparing(each -> each.number != found.write()))
+                .forEach(ranked::add);
+        return ranked;
     }
 
-    private static List<Long> listTested(Map<Long, BakedChange> writes, long onset) {
-        long untestedStep = writes.values().stream()
-                .filter(each -> !each.hadCanary() && onset - each.step() <= PROMPT_STEPS)
-                .mapToLong(BakedChange::step)
-                .max()
-                .orElse(Long.MIN_VALUE);
-        return writes.entrySet().stream()
-                .filter(each -> each.getValue().kind() == BakedChange.Kind.RELEASED
-                        && each.getValue().hadCanary()
-                        && each.getValue().step() <= untestedStep)
-                .map(Map.Entry::getKey)
+    /** Returns the excuses of the suspects, and of the writes that an incident hides. */
+    static List<WriteExcuse> listExcuses(Collection<BakedChange> changes, Sighting found) {
+        return Stream.concat(
+                        rank(changes, found).stream(),
+                        changes.stream().filter(each -> each.isHidden && each.fits(found.onsetStep())))
+                .map(each -> each.facts.excuse())
                 .toList();
-    }
-
-    private static boolean hasPrompt(Map<Long, BakedChange> writes, long onset) {
-        return writes.values().stream().anyMatch(each -> onset - each.step() <= PROMPT_STEPS);
     }
 }

@@ -9,23 +9,10 @@ public enum WriteExcuse {
     /** It only switches flags off. A disabled feature responds promptly with 503 or 4xx, which is only reported. */
     SWITCH_OFF,
     /** Its author says that the effect is intended. 503, 4xx, redirects, slowness and unreadiness are not even reported. */
-    INTENDED,
-    /** It was made during an incident. It is never undone, and is reported only if the application got clearly worse with it. */
-    REPAIR,
-    /** Both of the last two, as a maintenance page during an outage. */
-    INTENDED_REPAIR;
-
-    /** Returns the excuse of the same write during an incident. */
-    public WriteExcuse inIncident() {
-        return isIntended() ? INTENDED_REPAIR : REPAIR;
-    }
-
-    public boolean isRepair() {
-        return this == REPAIR || this == INTENDED_REPAIR;
-    }
+    INTENDED;
 
     public boolean isIntended() {
-        return this == INTENDED || this == INTENDED_REPAIR;
+        return this == INTENDED;
     }
 
     /** Returns whether harm is of a kind that it covers, at least in part. */

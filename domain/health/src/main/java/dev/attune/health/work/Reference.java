@@ -73,6 +73,11 @@ public record Reference(
         return new Reference(step, other, other, stepSeconds, stepsPerReport, false, steady);
     }
 
+    /** Returns this reference as if its last moments had been usual. */
+    public Reference withoutIncident() {
+        return new Reference(step, usual, usual, stepSeconds, stepsPerReport, longHistory, steady, steadyOperations);
+    }
+
     /** Returns this reference with one kind of other work from another. */
     public Reference withKindOf(Reference other, WorkKind kind) {
         return new Reference(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
 import dev.attune.health.bake.WriteExcuse;
+import dev.attune.health.bake.WriteFacts;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import java.util.List;
@@ -21,14 +22,20 @@ final class BakeSuspectsTest {
     private static final long ON_CANARY = 2;
     private static final long TUNING_STEP = 3;
     private static final long EARLIER = 4;
+    private static final String ITEM = "GET /items/{id}";
 
     private SimulatedShop shop;
     private TrafficLog log;
     private Bake bake;
 
     private void start(Consumer<ShopSecond> effect) {
+        start(effect, SimulatedShop.Gauges.NONE);
+    }
+
+    private void start(Consumer<ShopSecond> effect, SimulatedShop.Gauges gauges) {
         shop = new SimulatedShop(
-                new RouteScenario("", 3, effect), new SimulatedShop.Size(3, 20, 0), new SplittableRandom(1));
+                        new RouteScenario("", 3, effect), new SimulatedShop.Size(3, 20, 0), new SplittableRandom(1))
+                .with(gauges);
         log = shop.writeWithoutCanary(600);
         bake = new Bake(log, log.step(), null);
     }
@@ -150,7 +157,7 @@ final class BakeSuspectsTest {
     private void repeatAsIntended() {
         rollBackEarlierWrite();
         runUntil(20);
-        bake.takeEffect(log, RELEASED, log.step(), Bake.DEFAULT_STEPS, false, WriteExcuse.INTENDED);
+        bake.takeEffect(log, RELEASED, log.step(), Bake.DEFAULT_STEPS, false, WriteFacts.of(WriteExcuse.INTENDED));
     }
 
     private void rollBackEarlierWrite() {
@@ -174,7 +181,7 @@ final class BakeSuspectsTest {
     }
 
     @Test
-    void writeThatPassedItsCanary_staysASuspectBesideAnEarlierOne() {
+    void writeThatPassedItsCanary_isTheFirstSuspectBesideAnEarlierOne() {
         start(x -> x.when(x.time > 90, () -> x.answer("", 500, 1)));
         bake.begin(log, ON_CANARY, log.step(), true);
         runUntil(70);
@@ -183,7 +190,113 @@ final class BakeSuspectsTest {
         bake.takeEffect(log, ON_CANARY, log.step(), Bake.DEFAULT_STEPS, false);
         runUntil(170);
 
-        assertThat(listSuspects()).containsExactly(RELEASED, ON_CANARY);
+        assertThat(listSuspects()).containsExactly(ON_CANARY);
+        assertThat(bake.listOthers()).containsExactly(RELEASED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.4, '', 0.3", "1, '', 0.5", "0.2, " + ITEM + ", 1", "1, " + ITEM + ", 1"})
+    void harmThatStaysWhenAnIncidentEnds_undoesTheWriteMadeInIt(double incident, String route, double share) {
+        start(x -> {
+            x.when(x.time > -40 && x.time < 400, () -> x.answer("", 500, incident));
+            x.when(x.time > 60, () -> x.answer(route, 500, share));
+        });
+        release();
+        runUntil(400);
+        assertThat(bake.finding()).isEmpty();
+
+        runUntil(570);
+        assertThat(bake.chooseUndo().write()).hasValue(RELEASED);
+    }
+
+    @Test
+    void incidentThatEndsGraduallyOrNever_blamesNoWriteMadeInIt() {
+        for (int seconds : List.of(60, 240, 100_000)) {
+            start(x ->
+                    x.when(x.time > -40, () -> x.answer("", 500, Math.clamp(1.2 - (double) x.time / seconds, 0, 0.8))));
+            release();
+            while (shop.seconds() < 500) {
+                runUntil(shop.seconds() + 10);
+                assertThat(bake.finding()).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void routeThatStaysBrokenWhenAnIncidentEndsWithAWrite_namesIt_butItMayBeARepair() {
+        start(x -> x.when(x.time > -40, () -> x.answer(x.time < 15 ? "" : ITEM, 500, 1)));
+        release();
+        runUntil(240);
+
+        assertThat(listSuspects()).containsExactly(RELEASED);
+        assertThat(bake.chooseUndo().objection()).isEqualTo("the write may be a repair");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"i0, true", "i1, false"})
+    void harmToOneInstance_isUndoneIfItHasFailedATestThere(String canary, boolean isUndone) {
+        start(x -> x.when(x.time > 40 && x.instance == 0, () -> x.answer("", 500, 0.5)));
+        releaseAfterFailure(canary, log.step() - 10);
+        runUntil(200);
+
+        assertThat(listSuspects()).containsExactly(RELEASED);
+        assertThat(bake.chooseUndo().write().isPresent()).isEqualTo(isUndone);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, true", "0, 1, false", "10, 0, false"})
+    void errorThatReturns_isUndoneIfItBeganInAFailedTest_andPausedUntilTheRelease(
+            int firstStep, int linesBetween, boolean isUndone) {
+        start(_ -> {});
+        long testStep = log.step();
+        bake.begin(log, RELEASED, testStep, true);
+        for (int step = 0; step < 36; step++) {
+            if (step == 20) releaseAfterFailure("i0", testStep);
+            int lines = step < firstStep ? 0 : step < firstStep + 3 || step >= 20 ? 1 : linesBetween;
+            for (int i = 0; i < lines; i++) log.addError("ab12");
+            runUntil(shop.seconds() + 10);
+        }
+
+        assertThat(bake.chooseUndo().write().isPresent()).isEqualTo(isUndone);
+    }
+
+    private void releaseAfterFailure(String canary, long testStep) {
+        var failure = new WriteFacts.Failure(List.of(canary), testStep, testStep + 5);
+        bake.takeEffect(
+                log,
+                RELEASED,
+                log.step(),
+                Bake.DEFAULT_STEPS,
+                false,
+                new WriteFacts(WriteExcuse.NONE, false, WriteFacts.Test.PASSED, failure));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"90, false", "900, true"})
+    void lesserHarmLongAfterAPassedTest_mustLastTwoMinutes(int seconds, boolean isUndone) {
+        start(x -> x.when(x.time > 160 && x.time < 160 + seconds, () -> x.answer("", 500, 0.3)));
+        bake.takeEffect(
+                log,
+                RELEASED,
+                log.step(),
+                Bake.DEFAULT_STEPS,
+                false,
+                new WriteFacts(WriteExcuse.NONE, false, WriteFacts.Test.PASSED, null));
+        runUntil(300);
+
+        assertThat(bake.chooseUndo().write().isPresent()).isEqualTo(isUndone);
+    }
+
+    @Test
+    void hangThatBeganWithARelease_isNotBlamedOnTheNextCanary() {
+        start(x -> x.when(x.time > 0, () -> x.hang("")), SimulatedShop.Gauges.OF_THE_STARTER);
+
+        release();
+        runUntil(10);
+        bake.begin(log, ON_CANARY, log.step(), true);
+        runUntil(150);
+
+        assertThat(listSuspects()).containsExactly(RELEASED);
     }
 
     private void passCanary() {

@@ -7,6 +7,7 @@ import dev.attune.health.bake.BakeVerdict;
 import dev.attune.health.bake.Incident;
 import dev.attune.health.bake.IncidentRule;
 import dev.attune.health.bake.WriteExcuse;
+import dev.attune.health.bake.WriteFacts;
 import dev.attune.health.work.TrafficLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,20 +100,20 @@ final class IncidentScenariosTest {
     }
 
     @Test
-    void repairThatEndsTheRemainingSuccesses_isReported() {
+    void writeThatEndsTheRemainingSuccesses_isUndone() {
         assertThat(repeat(
                         x -> x.when(x.time > -100, () -> x.answer(ALL, 500, x.hasRelease ? 1 : 0.3)), WriteExcuse.NONE))
-                .allMatch(each -> each.reaction == Reaction.REPORTED);
+                .allMatch(each -> each.reaction == Reaction.UNDONE);
     }
 
     @Test
-    void failuresThatBeginWithAWriteToASlowApplication_areReported() {
+    void failuresThatBeginWithAWriteToASlowApplication_undoIt() {
         Consumer<ShopSecond> effect = x -> {
             x.when(x.time > -100, () -> x.slow(ALL, 20));
             x.when(x.hasRelease, () -> x.answer(ALL, 500, 0.4));
         };
 
-        assertThat(repeat(effect, WriteExcuse.NONE)).allMatch(each -> each.reaction == Reaction.REPORTED);
+        assertThat(repeat(effect, WriteExcuse.NONE)).allMatch(each -> each.reaction == Reaction.UNDONE);
     }
 
     @Test
@@ -289,7 +290,7 @@ final class IncidentScenariosTest {
         TrafficLog log = shop.writeWithoutCanary(historySeconds);
         Optional<Incident> incident = IncidentRule.find(log);
         Bake bake = new Bake(log, log.step(), null);
-        bake.takeEffect(log, WRITE, log.step(), Bake.DEFAULT_STEPS, false, excuse);
+        bake.takeEffect(log, WRITE, log.step(), Bake.DEFAULT_STEPS, false, WriteFacts.of(excuse));
         BakeVerdict verdict = BakeVerdict.notJudged("");
         Reaction reaction = Reaction.NONE;
         while (shop.seconds() <= 320 && reaction != Reaction.UNDONE) {

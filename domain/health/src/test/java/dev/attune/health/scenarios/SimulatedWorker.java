@@ -2,7 +2,6 @@ package dev.attune.health.scenarios;
 
 import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
-import dev.attune.health.bake.WriteExcuse;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.CanaryRule;
 import dev.attune.health.guards.CanaryCondition;
@@ -143,7 +142,7 @@ final class SimulatedWorker {
     Bake release(boolean isHarmful) {
         Arrays.fill(isBroken, isHarmful);
         Bake bake = new Bake(log, step(), null);
-        bake.takeEffect(log, WRITE, step(), Bake.DEFAULT_STEPS, false, WriteExcuse.NONE);
+        bake.takeEffect(log, WRITE, step(), Bake.DEFAULT_STEPS, false);
         bake.takeVerdicts();
         return bake;
     }

@@ -275,7 +275,7 @@ final class WorkerScenariosTest {
         Bake bake = worker.release(true);
         bake.takeEffect(worker.log(), 2, worker.log().step(), Bake.DEFAULT_STEPS, false);
         for (int i = 0; i < 8; i++) worker.check(bake);
-        assertThat(bake.finding().orElseThrow().suspects()).containsExactly(1L, 2L);
+        assertThat(bake.finding().orElseThrow().suspects()).containsExactly(2L);
 
         worker.repair();
         bake.withdraw(1);

@@ -1,5 +1,7 @@
 package dev.attune.services.bake;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.util.StdConverter;
@@ -17,17 +19,19 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.SystemKeys;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The newest finding of an application's bake time.
  *
  * @param foundMillis in epoch milliseconds
  * @param suspects oldest first
+ * @param others the other recent writes, and the former suspects that were cleared; oldest first. Earlier versions store none
  * @param remark a sentence, such as why nothing was undone automatically; empty for none
  * @param announced whether storing it is an event
  */
@@ -41,6 +45,7 @@ public record HarmReport(
 
         long foundMillis,
         List<Suspect> suspects,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Suspect> others,
         String remark,
         List<HarmList.Point> chart,
         boolean announced) {
@@ -77,11 +82,12 @@ public record HarmReport(
     }
 
     /**
-     * A write that took effect before the harm began.
+     * A recent write or tuning step.
      *
      * @param undoCommand empty if there is none
      * @param undoneBy empty while it is in effect
      * @param mayBeIntended whether it was undone automatically for harm that {@code --intended} excuses
+     * @param cleared whether it was probably not the cause, because the harm outlasted its undo
      */
     public record Suspect(
             long write,
@@ -92,7 +98,12 @@ public record HarmReport(
             String undoCommand,
             boolean undoable,
             String undoneBy,
-            boolean mayBeIntended) {
+            boolean mayBeIntended,
+            boolean cleared) {
+
+        public Suspect clear() {
+            return new Suspect(write, timeMillis, author, keys, moreKeys, undoCommand, undoable, undoneBy, false, true);
+        }
 
         private String describe() {
             String names = String.join(", ", keys) + (moreKeys > 0 ? " and " + moreKeys + " more" : "");
@@ -113,38 +124,66 @@ public record HarmReport(
     public String describe() {
         String name = environment + "/" + application;
         return switch (state) {
-            case WORSE, UNDONE -> name + " is worse since " + describeSuspects() + ": " + harm.describe() + ".";
+            case WORSE, UNDONE -> name + " is worse since " + describe(suspects) + ": " + harm.describe() + ".";
             case NOT_RECOVERED -> name + " has not recovered after an undo: " + harm.describe() + ".";
-            case RECOVERED -> name + " has recovered.";
+            case RECOVERED ->
+                isCleared()
+                        ? name + " has recovered, but too late for the undo to be the reason."
+                        : name + " has recovered.";
         };
     }
 
-    /** Returns what to do. */
+    private boolean isCleared() {
+        return !suspects.isEmpty() && suspects.stream().allMatch(Suspect::cleared);
+    }
+
+    /** Returns what to do. The command that is most likely needed comes last, where no period follows it. */
     public String advise() {
         String name = environment + "/" + application;
-        String advice = switch (state) {
-            case WORSE -> adviseUndo().orElse("To see what has changed, run: attune history " + name);
-            case UNDONE -> describeUndo() + " Attune reports whether the application recovers." + adviseRepetition();
-            case NOT_RECOVERED ->
-                (harm.instances().isEmpty() ? "It needs" : "These instances need")
-                        + " a restart, or there is another cause. "
-                        + adviseUndo().orElse("To see what has changed, run: attune history " + name);
-            case RECOVERED ->
-                suspects.isEmpty()
-                        ? ""
-                        : "It was worse since " + describeSuspects() + ": " + harm.describe() + "."
-                                + adviseRepetition();
-        };
-        boolean hasTemplate = harm.symptom() == Symptom.NEW_ERROR && state != State.RECOVERED;
-        return ((hasTemplate ? "To read the error, run attune metrics templates  " + name + ". " : "") + remark + " "
-                        + advice)
-                .strip()
-                .replace("  ", " ");
+        List<String> sentences = new ArrayList<>();
+        if (harm.symptom() == Symptom.NEW_ERROR && state != State.RECOVERED)
+            sentences.add("To read the error, run attune metrics templates " + name + ".");
+        if (state == State.RECOVERED && !suspects.isEmpty() && !isCleared())
+            sentences.add("It was worse since " + describe(suspects) + ": " + harm.describe() + ".");
+        if (state == State.UNDONE) sentences.add(describeUndo() + " Attune reports whether the application recovers.");
+        listAll()
+                .filter(Suspect::cleared)
+                .forEach(each -> sentences.add(
+                        "Write " + each.write + " was probably not the cause, because the harm outlasted its undo."));
+        if (state == State.NOT_RECOVERED)
+            sentences.add(
+                    isCleared()
+                            ? "If no other cause is found, a restart may help."
+                            : (harm.instances().isEmpty() ? "It needs" : "These instances need")
+                                    + " a restart, or there is another cause.");
+        if (!remark.isEmpty()) sentences.add(remark);
+        List<Suspect> inEffect = others.stream().filter(each -> !each.cleared).toList();
+        if (!inEffect.isEmpty()) sentences.add("Other recent changes: " + describe(inEffect) + ".");
+        sentences.add(String.join(". ", listCommands(name)));
+        return String.join(" ", sentences).strip();
     }
 
-    private String describeSuspects() {
-        int older = suspects.size() - SUSPECTS_SHOWN;
-        return suspects.stream().skip(Math.max(0, older)).map(Suspect::describe).collect(Collectors.joining(" and "))
+    private Stream<Suspect> listAll() {
+        return Stream.concat(suspects.stream(), others.stream()).sorted(Comparator.comparingLong(Suspect::write));
+    }
+
+    private List<String> listCommands(String name) {
+        List<String> commands = new ArrayList<>();
+        if (state == State.WORSE || state == State.NOT_RECOVERED)
+            commands.add(adviseUndo(state == State.WORSE ? suspects : listAll().toList())
+                    .orElse("To see what has changed, run: attune history " + name));
+        listAll()
+                .forEach(each -> findRepeatCommand(each)
+                        .ifPresent(command -> commands.add(
+                                each.cleared
+                                        ? "To bring write " + each.write + " back, run: " + command
+                                        : IntentAdvice.describe(command))));
+        return commands;
+    }
+
+    private static String describe(List<Suspect> writes) {
+        int older = writes.size() - SUSPECTS_SHOWN;
+        return writes.stream().skip(Math.max(0, older)).map(Suspect::describe).collect(Collectors.joining(" and "))
                 + (older > 0 ? ", which followed " + older + " more" : "");
     }
 
@@ -154,14 +193,6 @@ public record HarmReport(
                 + String.join(" and ", names) + ".";
     }
 
-    private String adviseRepetition() {
-        return suspects.stream()
-                .flatMap(each -> findRepeatCommand(each).stream())
-                .findFirst()
-                .map(command -> " " + IntentAdvice.describe(command))
-                .orElse("");
-    }
-
     private Optional<String> findRepeatCommand(Suspect suspect) {
         if (suspect.mayBeIntended && !suspect.undoneBy.isEmpty())
             return Optional.of(IntentAdvice.repeatWrite(environment, suspect.write));
@@ -169,15 +200,18 @@ public record HarmReport(
                 .filter(any -> suspect.undoneBy.equals(WriteRecord.UNDO_AUTHOR) && suspect.undoable);
     }
 
-    private Optional<String> adviseUndo() {
-        List<String> commands = new ArrayList<>(suspects.stream()
+    private Optional<String> adviseUndo(List<Suspect> writes) {
+        List<Suspect> undoable = writes.reversed().stream()
                 .filter(each -> each.undoneBy.isEmpty() && !each.undoCommand.isEmpty())
-                .map(Suspect::undoCommand)
-                .toList());
-        Collections.reverse(commands);
-        if (commands.isEmpty()) return Optional.empty();
-        return Optional.of((suspects.size() == 1 ? "To undo it, run: " : "To undo the writes, newest first, run: ")
-                + String.join("; ", commands.subList(0, Math.min(SUSPECTS_SHOWN, commands.size()))));
+                .limit(SUSPECTS_SHOWN)
+                .toList();
+        if (undoable.isEmpty()) return Optional.empty();
+        String lead = undoable.size() > 1
+                ? "To undo the writes, newest first, run: "
+                : listAll().count() == 1
+                        ? "To undo it, run: "
+                        : "To undo write " + undoable.getFirst().write + ", run: ";
+        return Optional.of(lead + undoable.stream().map(Suspect::undoCommand).collect(Collectors.joining("; ")));
     }
 
     public HarmList.Entry toEntry() {
@@ -189,18 +223,22 @@ public record HarmReport(
                 harm.symptom().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 harm.kind() == WorkKind.REQUESTS ? null : harm.kind().name().toLowerCase(Locale.ROOT),
                 ApiValues.emptyToNull(remark),
-                suspects.stream()
-                        .map(each -> new HarmList.Suspect(
-                                each.write,
-                                ApiValues.time(each.timeMillis),
-                                each.author,
-                                each.keys,
-                                ApiValues.positiveOrNull(each.moreKeys),
-                                ApiValues.emptyToNull(each.undoCommand),
-                                each.undoable,
-                                ApiValues.emptyToNull(each.undoneBy),
-                                findRepeatCommand(each).orElse(null)))
-                        .toList(),
+                suspects.stream().map(this::toEntry).toList(),
+                others.stream().map(this::toEntry).toList(),
                 chart);
+    }
+
+    private HarmList.Suspect toEntry(Suspect write) {
+        return new HarmList.Suspect(
+                write.write,
+                ApiValues.time(write.timeMillis),
+                write.author,
+                write.keys,
+                ApiValues.positiveOrNull(write.moreKeys),
+                ApiValues.emptyToNull(write.undoCommand),
+                write.undoable,
+                ApiValues.emptyToNull(write.undoneBy),
+                findRepeatCommand(write).orElse(null),
+                write.cleared);
     }
 }

@@ -37,7 +37,7 @@ public final class OwnStops {
                 .toList();
     }
 
-    /** Ends the stop that the automatic undo of a release has left in a file which had no part in the harm. */
+    /** Ends the stop that the automatic undo of a release has left in a file which probably had no part in the harm. */
     public static void forgetUndo(KeyspaceClient store, Coordinate file, long release) {
         for (KeyValue each : store.range(StoppedWrite.of(file), ReadLevel.LINEARIZABLE)) {
             StoppedWrite stop = Records.read(each.value(), StoppedWrite.class);

@@ -490,9 +490,18 @@ final class NotificationDeliveryTest {
     }
 
     private void reportHarm(String application, HarmReport.State state, long write) {
-        var suspect = new HarmReport.Suspect(write, 1, "ada", List.of("size"), 0, "", true, "", false);
+        var suspect = new HarmReport.Suspect(write, 1, "ada", List.of("size"), 0, "", true, "", false, false);
         var report = new HarmReport(
-                "prod", application, state, Harm.ofDeaths(2, 2, true), 1, List.of(suspect), "", List.of(), true);
+                "prod",
+                application,
+                state,
+                Harm.ofDeaths(2, 2, true),
+                1,
+                List.of(suspect),
+                List.of(),
+                "",
+                List.of(),
+                true);
         write(Operation.Put.of(HarmReport.key(new InstanceScope("prod", application)), Records.write(report)));
     }
 

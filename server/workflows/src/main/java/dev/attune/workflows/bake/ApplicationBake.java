@@ -1,6 +1,7 @@
 package dev.attune.workflows.bake;
 
 import dev.attune.api.rollouts.IntentAdvice;
+import dev.attune.config.audit.TestRecord;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.config.instance.CrashReport;
 import dev.attune.config.instance.InstanceScope;
@@ -12,6 +13,7 @@ import dev.attune.health.bake.BakeVerdict;
 import dev.attune.health.bake.ReferenceSummary;
 import dev.attune.health.bake.UndoChoice;
 import dev.attune.health.bake.WriteExcuse;
+import dev.attune.health.bake.WriteFacts;
 import dev.attune.health.compare.Harm;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.services.bake.BakeRecord;
@@ -37,8 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class ApplicationBake {
     // A version that arrived this shortly before the write may still be spreading.
     private static final int DEPLOYMENT_STEPS = 12;
-    // A finding waits this long for the outcome of a repair.
-    private static final int REPAIR_STEPS_MAX = 6;
+
     private static final int REACTION_LENGTH_MAX = 160;
 
     private final InstanceScope application;
@@ -53,7 +54,6 @@ final class ApplicationBake {
     private final @Nullable BakeCheckpoint inherited;
     private @Nullable BakeCheckpoint stored;
     private boolean hasHadInstances;
-    private boolean awaitsRepair;
 
     private ApplicationBake(
             InstanceScope application, BakeContext context, Bake bake, @Nullable BakeCheckpoint inherited) {
@@ -124,30 +124,58 @@ final class ApplicationBake {
         int usual = Steps.DEFAULT.count(TimeUnit.SECONDS.toMillis(settings.seconds()));
         int length = (int) Math.max(usual, measureContinuation(write, result, step));
         untilMillis.put(number, (step + length + 1) * steps.millis());
-        WriteExcuse excuse = readExcuse(view, write);
+        WriteFacts facts = readFacts(view, write, result);
         switch (result.outcome()) {
             case IN_PROGRESS -> {
                 boolean isOnCanary = write.isOnCanary(view);
-                changeBake(nowMillis, log -> bake.begin(log, number, step, isOnCanary, excuse));
+                changeBake(nowMillis, log -> bake.begin(log, number, step, isOnCanary, facts));
             }
             case REFUSED -> bake.refuse(number);
             case ROLLED_BACK -> bake.rollBack(number, step, length);
             case RELEASED -> {
                 boolean isUndo = write.isUndo(view);
-                changeBake(nowMillis, log -> bake.takeEffect(log, number, step, length, isUndo, excuse));
+                changeBake(nowMillis, log -> bake.takeEffect(log, number, step, length, isUndo, facts));
                 if (isUndo) withdrawUndone(view);
             }
         }
     }
 
-    private WriteExcuse readExcuse(StoreView view, TracedWrite write) {
+    private WriteFacts readFacts(StoreView view, TracedWrite write, WriteResult result) {
         WriteExcuse excuse = WriteExcuse.NONE;
         if (write.isIntended()) excuse = WriteExcuse.INTENDED;
         // Only an undo needs to know the switches, which are expensive to find.
         else if (chooseReaction(view) != Bake.Reaction.REPORT && write.turnsOff(view)) excuse = WriteExcuse.SWITCH_OFF;
         boolean isRepair = write.isRepairOf(application.application())
                 || (inherited != null && inherited.hasRepair(write.revision()));
-        return isRepair ? excuse.inIncident() : excuse;
+        List<TestRecord> tests = result.tests();
+        WriteFacts.Test last = tests.isEmpty()
+                ? WriteFacts.Test.NONE
+                : tests.getLast().outcome() == TestRecord.Outcome.PASSED
+                        ? WriteFacts.Test.PASSED
+                        : WriteFacts.Test.NOT_JUDGED;
+        return new WriteFacts(
+                excuse,
+                isRepair,
+                last,
+                tests.stream()
+                        .flatMap(each -> toFailure(each).stream())
+                        .findFirst()
+                        .orElse(null));
+    }
+
+    /** Returns empty unless a test has failed in this application. */
+    private Optional<WriteFacts.Failure> toFailure(TestRecord test) {
+        String prefix = application.application() + "/";
+        List<String> canaries = test.canaries().stream()
+                .filter(each -> each.startsWith(prefix))
+                .map(each -> each.substring(prefix.length()))
+                .toList();
+        boolean isOwn =
+                !canaries.isEmpty() && (test.harmed().isEmpty() || test.harmed().contains(application.application()));
+        return test.outcome() == TestRecord.Outcome.FAILED && isOwn
+                ? Optional.of(
+                        new WriteFacts.Failure(canaries, steps.at(test.startMillis()), steps.at(test.endMillis())))
+                : Optional.empty();
     }
 
     /** Returns the least length of a write's time, which is 0 unless it took effect under an earlier leader. */
@@ -186,13 +214,8 @@ final class ApplicationBake {
             Bake.Deaths deaths = readDeaths(view, hasInstances, nowMillis);
             changeBake(nowMillis, log -> bake.check(log, deaths, reaction));
         }
-        awaitsRepair = bake.finding()
-                .filter(found -> reporter.isNew(found)
-                        && steps.at(nowMillis) < found.step() + REPAIR_STEPS_MAX
-                        && isRepairInProgress(view))
-                .isPresent();
         bake.finding()
-                .filter(found -> reporter.isNew(found) && !found.outlastsUndo() && !awaitsRepair)
+                .filter(reporter::isNew)
                 .ifPresent(
                         found -> reporter.setRemark((describeRepair(found) + react(view, found, nowMillis)).strip()));
     }
@@ -225,33 +248,38 @@ final class ApplicationBake {
                 .orElse(null);
         if (crash == null) return Bake.Deaths.NONE;
         hasHadInstances = true;
-        boolean isOwn = crash.offersUndo()
-                && writes.values().stream().anyMatch(each -> crash.times().contains(each.timeMillis()));
-        boolean isOpen = isOwn && OpenCrashes.isOpen(view.store(), crash, nowMillis, hasInstances);
+        long write = writes.values().stream()
+                .filter(each -> crash.offersUndo() && crash.times().contains(each.timeMillis()))
+                .mapToLong(TracedWrite::revision)
+                .max()
+                .orElse(0);
+        boolean isOpen = write > 0 && OpenCrashes.isOpen(view.store(), crash, nowMillis, hasInstances);
         return new Bake.Deaths(
                 isOpen
                         ? Harm.ofDeaths(
                                 crash.died(), crash.instances(), crash.times().size() == 1 && !crash.restarted())
                         : null,
+                write,
                 hasInstances);
     }
 
     /** Undoes the suspect if the environment wants that, and returns what a reader of the report should know. */
     private String react(StoreView view, Bake.Finding found, long nowMillis) {
-        List<TracedWrite> suspects = listSuspects(found);
-        if (suspects.stream().allMatch(each -> each.findUndoer(view).isPresent())) return "";
+        List<TracedWrite> suspects = listWrites(found.suspects());
+        if (!found.outlastsUndo()
+                && suspects.stream().allMatch(each -> each.findUndoer(view).isPresent())) return "";
         long firstStep = steps.at(findFirstMillis(suspects, nowMillis));
         Optional<String> deployment = findDeployment(suspects, nowMillis)
                 .map(each -> "There was also a deployment: " + each + ".")
                 .or(() -> Optional.of("Most of its instances were also replaced.")
                         .filter(any -> readTraffic(nowMillis, log -> bake.areInstancesReplaced(log, firstStep))));
-        if (chooseReaction(view) == Bake.Reaction.REPORT) return deployment.orElse("");
+        if (found.outlastsUndo() || chooseReaction(view) == Bake.Reaction.REPORT) return deployment.orElse("");
         String reason = application.application() + " got worse after it";
         Optional<String> objection;
         if (suspects.stream().anyMatch(each -> !isAffectedBy(each))) {
             objection = Optional.of("the application has no connected instance, so it may not have the value");
         } else if (suspects.stream().anyMatch(TracedWrite::isTuningStep)) {
-            if (takeStepsBack(view, suspects, reason, nowMillis)) return "The tuning step was taken back first.";
+            if (takeStepsBack(view, suspects, reason, nowMillis)) return "";
             if (bake.suspectWrites()) return react(view, bake.finding().orElseThrow(), nowMillis);
             objection = Optional.of("the tuning step could not be taken back");
         } else {
@@ -300,8 +328,8 @@ final class ApplicationBake {
         return true;
     }
 
-    private List<TracedWrite> listSuspects(Bake.Finding found) {
-        return found.suspects().stream()
+    private List<TracedWrite> listWrites(List<Long> numbers) {
+        return numbers.stream()
                 .flatMap(each -> Stream.ofNullable(writes.get(each)))
                 .toList();
     }
@@ -321,19 +349,24 @@ final class ApplicationBake {
 
     /** Stores what has changed. */
     void publish(StoreView view, long nowMillis) {
-        if (awaitsRepair) return;
+        Map<Long, BakeVerdict> verdicts = bake.takeVerdicts();
+        verdicts.forEach((number, verdict) -> {
+            if (verdict.equals(BakeVerdict.CLEARED)) reporter.clear(number);
+        });
         bake.finding()
                 .ifPresentOrElse(
-                        found -> reporter.publish(view, found, listSuspects(found), nowMillis),
+                        found -> reporter.publish(
+                                view, found, listWrites(found.suspects()), listWrites(bake.listOthers()), nowMillis),
                         () -> reporter.end(bake.hasRecovered()));
 
         boolean reports = bake.hasReference()
                 || readTraffic(nowMillis, TrafficLog::isReporting)
                 || context.traffic().findGap(application, nowMillis, nowMillis).isPresent();
-        bake.takeVerdicts().forEach((number, verdict) -> {
+        verdicts.forEach((number, verdict) -> {
             TracedWrite write = writes.get(number);
             // An application that reports nothing is followed only for its deaths.
             if (verdict.result() == BakeVerdict.Result.BAKING && !reports) untilMillis.remove(number);
+            else if (write != null && verdict.equals(BakeVerdict.CLEARED)) storeCleared(view, write);
             else if ((write == null || !write.isTuningStep())
                     && (untilMillis.containsKey(number) || verdict.result() == BakeVerdict.Result.WORSE))
                 storeResult(view, number, write == null ? verdict : requireTraffic(verdict, write, nowMillis));
@@ -342,6 +375,17 @@ final class ApplicationBake {
         untilMillis.keySet().retainAll(writes.keySet());
         reactions.keySet().retainAll(writes.keySet());
         if (!bake.isOver()) storeCheckpoint(nowMillis);
+    }
+
+    private void storeCleared(StoreView view, TracedWrite write) {
+        if (write.isTuningStep()) return;
+        BakeVerdict shown = BakeVerdict.CLEARED;
+        if (write.findUndoer(view).filter(AutomaticUndo.AUTHOR::equals).isPresent()) {
+            shown = BakeVerdict.notJudged(IntentAdvice.append(
+                    shown.detail(), IntentAdvice.retestWrite(application.environment(), write.revision())));
+            context.clear().accept(write);
+        }
+        storeResult(view, write.revision(), shown);
     }
 
     /** Harm may have gone unseen while Prometheus could not be read. */

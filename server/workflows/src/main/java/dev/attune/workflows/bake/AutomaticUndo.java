@@ -5,9 +5,11 @@ import dev.attune.access.Role;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.config.settings.WriteStrategy;
+import dev.attune.health.bake.BakeVerdict;
 import dev.attune.model.AttuneException;
 import dev.attune.services.autopilot.Decided;
 import dev.attune.services.autopilot.TuningSteps;
+import dev.attune.services.bake.BakeRecord;
 import dev.attune.services.changes.WriteUndoer;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.OwnStops;
@@ -83,6 +85,17 @@ final class AutomaticUndo {
         FileUsers users = new FileUsers(view, write.environment());
         for (WriteRecord.Edit each : write.readEdits(view))
             if (!users.uses(application, each.file())) OwnStops.forgetUndo(view.store(), each.file(), each.after());
+    }
+
+    /**
+     * Ends the stops of a cleared write, unless another application has got worse with it, and returns whether it did. For a source, the undo is
+     * then an edit made elsewhere, which it neither fails on nor overwrites.
+     */
+    static boolean liftStops(StoreView view, TracedWrite write) {
+        if (view.range(BakeRecord.range(write.revision())).stream()
+                .anyMatch(each -> BakeRecord.decode(each).verdict().result() == BakeVerdict.Result.WORSE)) return false;
+        write.readEdits(view).forEach(each -> OwnStops.forgetUndo(view.store(), each.file(), each.after()));
+        return true;
     }
 
     /**

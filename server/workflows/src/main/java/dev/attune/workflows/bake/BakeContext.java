@@ -3,7 +3,13 @@ package dev.attune.workflows.bake;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.autopilot.TrafficSource;
+import dev.attune.workflows.history.TracedWrite;
 import java.util.function.Consumer;
 
-/** What the bake times of all applications share. {@code store} and {@code delete} take effect at the end of the round. */
-record BakeContext(TrafficSource traffic, AutomaticUndo undo, Consumer<Operation.Put> store, Consumer<Bytes> delete) {}
+/** What the bake times of all applications share. The last three take effect at the end of the round. */
+record BakeContext(
+        TrafficSource traffic,
+        AutomaticUndo undo,
+        Consumer<Operation.Put> store,
+        Consumer<Bytes> delete,
+        Consumer<TracedWrite> clear) {}

@@ -59,6 +59,8 @@ public final class BakeRunner {
     private final List<WaitingWrite> waiting = new ArrayList<>();
     // What a round fails to store waits for the next one.
     private final Map<Bytes, Operation> unstored = new LinkedHashMap<>();
+    // The undone writes that an application has cleared, and whose edits may still be stopped.
+    private final List<TracedWrite> cleared = new ArrayList<>();
     private long leadingSinceMillis = Long.MAX_VALUE;
     private long inheritedRevision;
 
@@ -81,7 +83,8 @@ public final class BakeRunner {
                 traffic,
                 new AutomaticUndo(undo, tuning),
                 put -> unstored.put(put.key(), put),
-                key -> unstored.put(key, Operation.Delete.of(key)));
+                key -> unstored.put(key, Operation.Delete.of(key)),
+                cleared::add);
         this.references = new StoredReferences(context);
     }
 
@@ -105,6 +108,9 @@ public final class BakeRunner {
         forEachBake((each, view) -> each.getValue().publish(view, clock.millis()), failures);
         bakes.values().removeIf(ApplicationBake::isOver);
         flush();
+        for (TracedWrite each : cleared)
+            new Transactions(store).read(ReadLevel.LINEARIZABLE, view -> AutomaticUndo.liftStops(view, each));
+        cleared.clear();
         if (!failures.isEmpty()) throw failures.get(0);
     }
 

@@ -15,9 +15,11 @@ import dev.attune.services.bake.HarmReport.Suspect;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.signals.series.Steps;
 import dev.attune.workflows.history.TracedWrite;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +36,7 @@ final class HarmReporter {
     private final Steps steps;
     private final Set<Long> revertedSteps = new HashSet<>();
     private final Set<Long> repeatable = new HashSet<>();
+    private final Set<Long> cleared = new HashSet<>();
     private @Nullable HarmReport report;
     private String remark = "";
     private boolean hasNewUndo;
@@ -49,6 +52,7 @@ final class HarmReporter {
         report = open;
         remark = open.remark();
         open.suspects().stream().filter(Suspect::mayBeIntended).forEach(each -> repeatable.add(each.write()));
+        listAll(open).filter(Suspect::cleared).forEach(each -> cleared.add(each.write()));
     }
 
     /** Sets what a reader of the report should know. */
@@ -71,6 +75,12 @@ final class HarmReporter {
         repeatable.add(write);
     }
 
+    /** Notes a suspect whose undo has made no difference. */
+    void clear(long write) {
+        cleared.add(write);
+        hasNewUndo = true;
+    }
+
     boolean offersRepetition(long write) {
         return repeatable.contains(write);
     }
@@ -79,23 +89,43 @@ final class HarmReporter {
     boolean isNew(Bake.Finding found) {
         return report == null
                 || !report.harm().equals(found.harm())
-                || !listSuspects(report).equals(found.suspects());
+                || !listSuspects(report).equals(found.suspects())
+                || (found.outlastsUndo() && report.state() != State.NOT_RECOVERED);
     }
 
     private static List<Long> listSuspects(HarmReport report) {
         return report.suspects().stream().map(Suspect::write).toList();
     }
 
-    /** Stores a finding if it has changed. */
-    void publish(StoreView view, Bake.Finding found, List<TracedWrite> writes, long nowMillis) {
+    private static Stream<Suspect> listAll(HarmReport report) {
+        return Stream.concat(report.suspects().stream(), report.others().stream());
+    }
+
+    /**
+     * Stores a finding if it has changed.
+     *
+     * @param recent the other writes that are in effect
+     */
+    void publish(
+            StoreView view, Bake.Finding found, List<TracedWrite> writes, List<TracedWrite> recent, long nowMillis) {
         HarmReport before = report;
         boolean failedUndo = found.outlastsUndo() && (before == null || before.state() != State.NOT_RECOVERED);
-        if (!isNew(found) && !failedUndo && !hasNewUndo) return;
+        List<Suspect> earlier =
+                Stream.ofNullable(before).flatMap(HarmReporter::listAll).toList();
+        boolean hasNewWrite = !earlier.stream()
+                .map(Suspect::write)
+                .toList()
+                .containsAll(recent.stream().map(TracedWrite::revision).toList());
+        if (!isNew(found) && !hasNewUndo && !hasNewWrite) return;
         hasNewUndo = false;
 
         FileUsers users = new FileUsers(view, application.environment());
-        List<Suspect> suspects =
-                writes.stream().map(each -> describe(view, users, each)).toList();
+        List<Suspect> suspects = markCleared(writes.stream().map(each -> describe(view, users, each)));
+        List<Suspect> others = markCleared(Stream.concat(
+                earlier.stream()
+                        .filter(each -> cleared.contains(each.write())
+                                && !found.suspects().contains(each.write())),
+                recent.stream().map(each -> describe(view, users, each))));
         State state = found.outlastsUndo() ? State.NOT_RECOVERED : isUndone(suspects) ? State.UNDONE : State.WORSE;
         boolean hasNewSuspects = before == null || !listSuspects(before).containsAll(found.suspects());
         // Deaths have an event of their own, and so has the undo of a person.
@@ -110,9 +140,16 @@ final class HarmReporter {
                 found.harm(),
                 before == null ? nowMillis : before.foundMillis(),
                 suspects,
-                state == State.WORSE ? remark : "",
+                others,
+                state == State.UNDONE ? "" : remark,
                 draw(found.harm().kind(), nowMillis),
                 announced));
+    }
+
+    private List<Suspect> markCleared(Stream<Suspect> writes) {
+        return writes.map(each -> cleared.contains(each.write()) ? each.clear() : each)
+                .sorted(Comparator.comparingLong(Suspect::write))
+                .toList();
     }
 
     private static boolean isUndone(List<Suspect> suspects) {
@@ -136,7 +173,8 @@ final class HarmReporter {
                 revertedSteps.contains(write.revision())
                         ? AutomaticUndo.AUTHOR
                         : write.findUndoer(view).orElse(""),
-                repeatable.contains(write.revision()));
+                repeatable.contains(write.revision()),
+                false);
     }
 
     private List<HarmList.Point> draw(WorkKind kind, long nowMillis) {
@@ -163,13 +201,15 @@ final class HarmReporter {
                     State.RECOVERED,
                     open.harm(),
                     open.foundMillis(),
-                    open.suspects(),
+                    markCleared(open.suspects().stream()),
+                    open.others().stream().filter(Suspect::cleared).toList(),
                     "",
                     List.of(),
                     true));
         report = null;
         revertedSteps.clear();
         repeatable.clear();
+        cleared.clear();
     }
 
     private void store(HarmReport next) {

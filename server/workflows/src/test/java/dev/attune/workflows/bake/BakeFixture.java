@@ -57,6 +57,7 @@ import dev.attune.services.secrets.SecretKeys;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.signals.series.Steps;
+import dev.attune.workflows.apply.ApplyService;
 import dev.attune.workflows.history.HistoryQuery;
 import dev.attune.workflows.history.HistoryService;
 import dev.attune.workflows.history.RepeatService;
@@ -98,6 +99,9 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
 
     final Set<String> reporting = new LinkedHashSet<>(List.of("orders"));
     final List<Notification> events = new ArrayList<>();
+    /** Applications whose requests fail, whatever their keys are. */
+    final Set<String> failing = new HashSet<>();
+
     boolean databaseDown;
     double databaseSeconds;
     final Set<String> connected = new LinkedHashSet<>(List.of("orders"));
@@ -124,6 +128,7 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
     final UndoService undo;
     final ChangeService changes;
     final RepeatService repeat;
+    final ApplyService apply;
 
     private final Map<String, TrafficLog> logs = new HashMap<>();
     private final Map<Long, Runnable> stepReverts = new HashMap<>();
@@ -135,8 +140,8 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
         Path keys = Files.writeString(
                 directory.resolve("keys"), "k1 " + Base64.getEncoder().encodeToString(new byte[32]));
         Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rw-------"));
-        services = FileServices.create(
-                keyspace, clock, new Secrets(SecretKeys.read(keys)), new PolicyTexts(), InstanceReader.NONE);
+        Secrets secrets = new Secrets(SecretKeys.read(keys));
+        services = FileServices.create(keyspace, clock, secrets, new PolicyTexts(), InstanceReader.NONE);
         files = services.publisher();
         WritePipeline pipeline = services.pipeline();
         var rollouts = new RolloutParts(
@@ -149,6 +154,15 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
         changes = new ChangeService(store, pipeline, rollouts.service(), audit, clock);
         repeat = new RepeatService(store, pipeline, changes, rollouts.rollouts(), index);
         undo = new UndoService(store, pipeline, changes, rollouts.rollouts(), audit, index);
+        apply = new ApplyService(
+                keyspace,
+                other -> FileServices.create(other, clock).pipeline(),
+                services.declared(),
+                secrets,
+                settings,
+                changes,
+                audit,
+                rollouts.service());
         runner = createRunner();
         files.publish(ADA, ORDERS, Bytes.utf8("status=200\nother=1\n"), WHY);
     }
@@ -231,7 +245,9 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
         for (int i = 0; i < 3; i++) {
             String instance = instancePrefix + i;
             boolean closed = "false".equals(keys.get("open")) || "off".equals(keys.get("flags.open.defaultVariant"));
-            String status = databaseDown || keys.getOrDefault("pool", "").equals("1")
+            String status = databaseDown
+                            || failing.contains(application)
+                            || keys.getOrDefault("pool", "").equals("1")
                     ? "500"
                     : keys.getOrDefault(closed ? "closed" : "status", "200");
             double count = stuck.contains(instance) ? 0 : 30;

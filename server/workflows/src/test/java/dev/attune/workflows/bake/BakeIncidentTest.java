@@ -69,17 +69,13 @@ final class BakeIncidentTest {
     }
 
     @Test
-    void repairThatMakesItClearlyWorse_isReported_butStays() {
+    void writeThatMakesAnIncidentClearlyWorse_isUndone() {
         leader.databaseSeconds = 1;
         leader.pass(60);
-        long repair = leader.set(ADA, "status", "500");
+        long write = leader.set(ADA, "status", "500");
         leader.pass(150);
 
-        assertThat(leader.listProblems())
-                .singleElement()
-                .asString()
-                .contains("It was already failing before write " + repair, "because the write may be a repair");
-        assertThat(leader.readWrite(repair).undone()).isNull();
+        assertThat(leader.readWrite(write).undone()).isNotNull();
     }
 
     @ParameterizedTest

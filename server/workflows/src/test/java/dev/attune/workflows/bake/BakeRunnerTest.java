@@ -40,7 +40,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -117,15 +116,15 @@ final class BakeRunnerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"200, true", "60, false"})
-    void protectedEnvironment_undoesPromptHarm_ifTheEarlierWriteHasRunForTwoMinutes(int seconds, boolean undone) {
+    @ValueSource(ints = {10, 60, 200})
+    void harmThatBeginsWithANewerWrite_undoesOnlyThat(int seconds) {
         leader.protect();
         long earlier = leader.set(BO, "other", "2");
         leader.pass(seconds);
         long write = leader.set(ADA, "status", "500");
         leader.pass(90);
 
-        assertThat(leader.readWrite(write).undone() != null).isEqualTo(undone);
+        assertThat(leader.readWrite(write).undone()).isNotNull();
         assertThat(leader.readWrite(earlier).undone()).isNull();
     }
 
@@ -182,7 +181,7 @@ final class BakeRunnerTest {
         assertThat(leader.listProblems())
                 .singleElement()
                 .asString()
-                .contains("has not recovered after an undo", "needs a restart, or there is another cause");
+                .contains("has not recovered after an undo", "was probably not the cause");
         long undo = Objects.requireNonNull(leader.readWrite(write).undone()).revision();
         assertThat(leader.readWrite(Long.MAX_VALUE - 1).revision()).isEqualTo(undo);
         assertThat(leader.readResults(undo)).singleElement().asString().startsWith("orders worse: not recovered");
@@ -207,8 +206,7 @@ final class BakeRunnerTest {
     }
 
     @Test
-    void twoWritesBeforeTheHarm_areBothNamed_andNeitherIsUndone() {
-        leader.setBake(UNDO);
+    void twoWritesBeforeTheHarm_areBothNamed_andTheNewerOneIsBlamed() {
         long first = leader.set(ADA, "other", "2");
         leader.pass(30);
         long second = leader.set(BO, "status", "500");
@@ -217,9 +215,9 @@ final class BakeRunnerTest {
         assertThat(leader.listProblems())
                 .singleElement()
                 .asString()
-                .contains("since write " + first + " by ada (other) and write " + second + " by bo (status)")
-                .contains("because several writes came before the harm")
-                .endsWith("attune rollback prod --write " + second + "; attune rollback prod --write " + first);
+                .contains("since write " + second + " by bo (status): ")
+                .endsWith("Other recent changes: write " + first + " by ada (other). To undo write " + second
+                        + ", run: attune rollback prod --write " + second);
 
         leader.undo(ADA, first);
         leader.pass(150);
@@ -325,10 +323,6 @@ final class BakeRunnerTest {
         leader.setBake(UNDO);
         leader.pass(600);
 
-        // The first application then has two suspects, so only the second can undo the write.
-        long own = leader.files
-                .set(BO, new Coordinate("prod", "billing", "default", "a.properties"), "other", "2", WHY)
-                .revision();
         long write = leader.files.set(ADA, shared, "status", "500", WHY).revision();
         leader.pass(90);
 
@@ -339,9 +333,8 @@ final class BakeRunnerTest {
                 .containsExactly("mail");
         assertThat(leader.events)
                 .extracting(Notification::message)
-                .satisfiesExactly(
-                        billing -> assertThat(billing).endsWith("run: attune rollback prod --write " + own),
-                        mail -> assertThat(mail).startsWith("The write was undone by attune:bake-time."));
+                .hasSize(2)
+                .allMatch(each -> each.startsWith("The write was undone by attune:bake-time."));
     }
 
     @Test
@@ -424,7 +417,7 @@ final class BakeRunnerTest {
     }
 
     @Test
-    void graverHarmDuringAFinding_isAnnounced_andNotBlamedOnTheFirstWriteAlone() {
+    void graverHarmDuringAFinding_isAnnounced_andBlamedOnTheWriteThatItBeganWith() {
         long slow = leader.set(ADA, "seconds", "1");
         leader.pass(600);
         leader.setBake(UNDO);
@@ -433,8 +426,15 @@ final class BakeRunnerTest {
 
         assertThat(leader.events)
                 .extracting(each -> each.labels().get("writes"))
-                .containsExactly("" + slow, slow + "," + fatal);
-        assertThat(leader.listProblems()).singleElement().asString().contains("5xx", "because several writes");
+                .containsExactly("" + slow, "" + fatal);
+        assertThat(leader.listProblems()).singleElement().asString().contains("5xx", "was undone by");
+
+        leader.pass(130);
+        assertThat(leader.listProblems())
+                .singleElement()
+                .asString()
+                .contains("since write " + slow)
+                .doesNotContain("not the cause");
     }
 
     @Test

@@ -52,7 +52,7 @@ final class BakeTuningTest {
     }
 
     @Test
-    void withoutTheAutomaticUndo_bothAreNamed_withTheirCommands() {
+    void withoutTheAutomaticUndo_bothAreNamed_andTheStepIsBlamed() {
         long write = leader.set(ADA, "other", "2");
         leader.pass(80);
         leader.tune("pool", "1");
@@ -61,7 +61,8 @@ final class BakeTuningTest {
         assertThat(leader.listProblems())
                 .singleElement()
                 .asString()
-                .endsWith("run: attune tune revert prod/orders/tune 7; attune rollback prod --write " + write);
+                .contains("Other recent changes: write " + write)
+                .endsWith("run: attune tune revert prod/orders/tune 7");
     }
 
     @ParameterizedTest

@@ -1,0 +1,72 @@
+package dev.attune.health.bake;
+
+import dev.attune.health.compare.Comparison;
+import dev.attune.health.compare.Found;
+import dev.attune.health.compare.Harm;
+import dev.attune.health.compare.Observed;
+import dev.attune.health.compare.Proof;
+import dev.attune.health.compare.Thresholds;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Reference;
+import dev.attune.health.work.Symptom;
+import dev.attune.health.work.TrafficLog;
+import java.util.List;
+
+/** How an application changes from one moment to the next, however well it is. */
+enum Trend {
+    BETTER,
+    SAME,
+    WORSE;
+
+    private static final int COMPARED_STEPS = 2;
+    private static final Thresholds OF_TOTALS =
+            Thresholds.GROSS.only(each -> !each.scope().hasOperations());
+
+    /** Returns how many steps after a change its trend is known. The first reports after it may still begin before it. */
+    static int countSteps(int stepsPerReport) {
+        return 1 + stepsPerReport + Math.max(COMPARED_STEPS, stepsPerReport);
+    }
+
+    /**
+     * Compares the moments before and after a change. One that may have helped is spared, so that needs less proof. It outweighs slowness, because
+     * a longer timeout turns failures into slow successes.
+     */
+    static Trend across(TrafficLog log, long step, Reference reference) {
+        int stepsPerReport = reference.stepsPerReport();
+        int length = Math.max(COMPARED_STEPS, stepsPerReport);
+        long end = step + countSteps(stepsPerReport);
+        Period before = read(log, step - length, step);
+        Period after = read(log, end - length, end);
+        List<Symptom> worse = compare(after, before, reference, Proof.CERTAIN);
+        if (worse.stream().anyMatch(each -> each != Symptom.SLOWS)) return WORSE;
+        if (!compare(before, after, reference, Proof.SUSPECTED).isEmpty()) return BETTER;
+        return worse.isEmpty() ? SAME : WORSE;
+    }
+
+    /** Returns whether the last reports are clearly better than those from a step on. */
+    static boolean hasEased(TrafficLog log, long first, Reference reference) {
+        long middle = log.step() - Math.max(TrafficLog.MINUTE_STEPS / 2, reference.stepsPerReport());
+        return !compare(read(log, first, middle), read(log, middle, log.step()), reference, Proof.CERTAIN)
+                .isEmpty();
+    }
+
+    static Period read(TrafficLog log, long first, long end) {
+        return Period.sum(readSteps(log, first, end));
+    }
+
+    static List<Period> readSteps(TrafficLog log, long first, long end) {
+        List<Period> steps = log.readSince(first);
+        return steps.subList(0, Math.clamp(steps.size() - (log.step() - end), 0, steps.size()));
+    }
+
+    /** Returns the ways in which the application's own work is worse in one period than in another. */
+    private static List<Symptom> compare(Period observed, Period other, Reference reference, Proof proof) {
+        if (!observed.isHeard() || !other.isHeard()) return List.of();
+        var single = new Reference(reference.step(), other, other, reference.stepSeconds(), 1, false, false);
+        return Comparison.compare(Observed.of(List.of(observed)), single, OF_TOTALS.with(proof)).stream()
+                .map(Found::harm)
+                .filter(each -> each.kind().isOwn())
+                .map(Harm::symptom)
+                .toList();
+    }
+}

@@ -335,7 +335,9 @@ public final class ApiClient {
         }
         for (String header : response.headers().allValues("Attune-Warning")) {
             String note = unescape(header);
-            boolean isRoutine = note.startsWith(ProtectedWrites.NO_CANARY) || note.equals(ProtectedWrites.NON_VOTERS);
+            boolean isRoutine = note.startsWith(ProtectedWrites.NO_CANARY)
+                    || note.startsWith(ProtectedWrites.INCIDENT)
+                    || note.equals(ProtectedWrites.NON_VOTERS);
             if (coded.stream().noneMatch(each -> each.message().equals(note)))
                 messages.accept((isRoutine ? "" : "warning: ") + SafeText.line(note));
         }

@@ -8,6 +8,9 @@ public final class ProtectedWrites {
     /** Starts the note of a write without a stage. */
     public static final String NO_CANARY = "no canary: ";
 
+    /** Starts the notes of a write that comes during an incident. */
+    public static final String INCIDENT = "incident: ";
+
     /** The advice for a writer who waits for a test. */
     public static final String UNTESTED_KEYS =
             "keys that need no test can be listed: attune environment settings ENV --untested-key PATTERN";

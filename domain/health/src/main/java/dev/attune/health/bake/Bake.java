@@ -164,12 +164,8 @@ public final class Bake {
     /** Only the first look at the traffic counts, because the write itself can start an incident. */
     private BakedChange admit(TrafficLog log, long write, long step, WriteFacts facts) {
         boolean isNew = !changes.containsKey(write);
-        Harm incident = isNew
-                ? IncidentRule.findBefore(log, step)
-                        .filter(each -> !each.isOnOneInstance())
-                        .map(Incident::harm)
-                        .orElse(null)
-                : null;
+        Harm incident = isNew ? IncidentRule.findBefore(log, step).orElse(null) : null;
+
         boolean isRepair = incident != null || (isNew && facts.isRepair());
         // The reference of a repair shows the incident, which would hide the harm of the next write.
         if (outage != null && isNew && !isRepair && blame == null && step > reference.step()) {

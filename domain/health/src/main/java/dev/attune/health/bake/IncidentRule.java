@@ -1,7 +1,11 @@
 package dev.attune.health.bake;
 
+import dev.attune.health.compare.Comparison;
 import dev.attune.health.compare.Found;
 import dev.attune.health.compare.Harm;
+import dev.attune.health.compare.Observed;
+import dev.attune.health.compare.Outliers;
+import dev.attune.health.compare.Thresholds;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
@@ -13,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Decides whether an application is in an incident: whether the thresholds of the {@link HarmRule} find its last moments worse than its last
- * hour. A service that always fails a little is in none.
+ * hour. A service that always fails a little is in none, and neither is one of which half of the instances are well.
  */
 public final class IncidentRule {
 
@@ -25,12 +29,12 @@ public final class IncidentRule {
     private IncidentRule() {}
 
     /** Returns the present incident. */
-    public static Optional<Incident> find(TrafficLog log) {
+    public static Optional<Harm> find(TrafficLog log) {
         return findBefore(log, log.step());
     }
 
     /** Returns the incident just before a step of the last minute. */
-    static Optional<Incident> findBefore(TrafficLog log, long step) {
+    static Optional<Harm> findBefore(TrafficLog log, long step) {
         List<Period> steps = readBefore(log, step);
         if (steps.isEmpty()) return Optional.empty();
         Reference recent = log.readReference(Math.min(step, log.step()) - COMPARED_STEPS);
@@ -38,12 +42,21 @@ public final class IncidentRule {
             Optional<Found> found =
                     HarmRule.ofLastMoments(recent.withUsual(usual), steps).find(log.errors());
             if (found.isEmpty()) continue;
-            Harm harm = found.get().harm();
-            Period now = Period.sumNewest(steps, Math.max(found.get().stepsSinceOnset() + 1, recent.stepsPerReport()));
-            return Optional.of(new Incident(
-                    harm, now.select(harm.kind()).countServing() == 1 || HarmSpread.isConfined(harm, now, usual)));
+            Period now = Period.sumNewest(steps, Math.max(found.get().stepsSinceOnset(), recent.stepsPerReport()) + 1);
+            if (hasReachedMost(found.get().harm(), now, recent.withUsual(usual))) return found.map(Found::harm);
         }
         return Optional.empty();
+    }
+
+    private static boolean hasReachedMost(Harm harm, Period now, Reference reference) {
+        if (harm.symptom() == Symptom.UNREADY) return 2 * harm.after() > harm.count();
+        List<String> sick = Outliers.list(now, reference);
+        List<String> rest = new ArrayList<>(now.instances().names());
+        rest.removeAll(sick);
+        return sick.isEmpty()
+                || sick.size() > rest.size()
+                || Comparison.findClearest(Observed.on(rest, List.of(now)), reference, Thresholds.GROSS)
+                        .isPresent();
     }
 
     private static List<Period> readBefore(TrafficLog log, long step) {
@@ -65,8 +78,8 @@ public final class IncidentRule {
     }
 
     /**
-     * Ends an incident whose repair has turned its failures into slow successes, as a longer timeout does. Otherwise every write would skip its
-     * canary for as long as the application stays that slow.
+     * Ends an incident whose repair has turned its failures into slow successes, as a longer timeout does. Otherwise every write would get a
+     * short test for as long as the application stays that slow.
      */
     static void acceptRepair(TrafficLog log, long writeStep) {
         if (log.step() != writeStep + SETTLING_STEPS) return;
@@ -77,9 +90,8 @@ public final class IncidentRule {
         boolean hasHelped = !(measureLosses(before) < measureLosses(after) + HarmRule.INCIDENT_RISE)
                 && measureLosses(after) < HarmRule.INCIDENT_RISE / 2;
         if (hasHelped
-                && find(log)
-                        .filter(each -> each.harm().symptom() == Symptom.SLOWS)
-                        .isPresent()) log.beginHistoryAfter(writeStep + COMPARED_STEPS);
+                && find(log).filter(each -> each.symptom() == Symptom.SLOWS).isPresent())
+            log.beginHistoryAfter(writeStep + COMPARED_STEPS);
     }
 
     /** Returns NaN if nothing has ended. */

@@ -1,5 +1,6 @@
 package dev.attune.health.canary;
 
+import dev.attune.health.compare.Outliers;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.TrafficLog;
 import java.util.List;
@@ -15,13 +16,16 @@ public final class CanaryCandidates {
 
     private CanaryCandidates() {}
 
-    /** Returns the instances with at least half the mean work of those that have any, both in the last 90 and in the last 30 seconds. */
+    /** Returns the instances with at least half the mean work of those that have any, both in the last 90 and in the last 30 seconds, unless they are sick. */
     public static Set<String> listBusy(TrafficLog log) {
         List<Period> steps = log.readRecent();
         Set<String> recent = listBusy(Period.sum(steps));
         Set<String> both = listBusy(Period.sumNewest(steps, LATEST_STEPS));
         both.retainAll(recent);
-        return both.isEmpty() ? recent : both;
+        Set<String> busy = both.isEmpty() ? recent : both;
+        Set<String> well = new TreeSet<>(busy);
+        Outliers.list(log).forEach(well::remove);
+        return well.isEmpty() ? busy : well;
     }
 
     private static Set<String> listBusy(Period period) {

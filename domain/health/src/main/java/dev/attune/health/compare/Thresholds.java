@@ -117,6 +117,9 @@ public record Thresholds(Proof proof, List<Line> lines, boolean isSure, boolean 
             gross(WORK.operations(), REDIRECTS, 0.5, 0.6),
             new Line(WORK.where(WorkKind::isAwaited).operations(), OPERATION_SLOWER, 0, 5));
 
+    /** Harm that is plain within seconds, and unlikely to be chance although the reference fails too. */
+    public static final Thresholds SUDDEN = GROSS.with(Proof.SUSPECTED);
+
     /** The canaries have more failures than the other instances, in too little work for any other row. */
     public static final Thresholds FEW =
             row(Proof.EXACT, new Line(NOT_RETRIED, new ShareDetector(FAILS, 0.01, ANY, 2), 0, 0));

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
-import dev.attune.health.bake.Incident;
 import dev.attune.health.bake.IncidentRule;
 import dev.attune.health.bake.WriteExcuse;
 import dev.attune.health.bake.WriteFacts;
+import dev.attune.health.compare.Harm;
 import dev.attune.health.work.TrafficLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ final class IncidentScenariosTest {
     }
 
     /** @param incident what the leader found just before the write */
-    private record Outcome(Optional<Incident> incident, Reaction reaction, BakeVerdict verdict) {}
+    private record Outcome(Optional<Harm> incident, Reaction reaction, BakeVerdict verdict) {}
 
     private static Map<String, Fault> listFaults(int cliffAge) {
         return new TreeMap<>(Map.<String, Fault>of(
@@ -138,13 +138,15 @@ final class IncidentScenariosTest {
     }
 
     @Test
-    void harmToOneInstance_isToldFromThatOfAll() {
+    void harmToOneInstance_isNoIncident_andThatToMostIsOne() {
         for (Consumer<ShopSecond> fault :
                 List.<Consumer<ShopSecond>>of(x -> x.answer(ALL, 500, 1), x -> x.slow(ALL, 30))) {
             assertThat(repeat(x -> x.when(x.time > -60 && x.instance == 0, () -> fault.accept(x)), WriteExcuse.NONE))
-                    .allMatch(each -> each.incident.orElseThrow().isOnOneInstance());
+                    .allMatch(each -> each.incident.isEmpty());
             assertThat(repeat(x -> x.when(x.time > -60, () -> fault.accept(x)), WriteExcuse.NONE))
-                    .noneMatch(each -> each.incident.orElseThrow().isOnOneInstance());
+                    .allMatch(each -> each.incident.isPresent());
+            assertThat(repeat(x -> x.when(x.time > -60 && x.instance > 0, () -> fault.accept(x)), WriteExcuse.NONE))
+                    .allMatch(each -> each.incident.isPresent());
         }
     }
 
@@ -288,7 +290,7 @@ final class IncidentScenariosTest {
         SimulatedShop shop = new SimulatedShop(new RouteScenario("", 3, effect), size, random)
                 .with(SimulatedShop.Gauges.OF_THE_STARTER);
         TrafficLog log = shop.writeWithoutCanary(historySeconds);
-        Optional<Incident> incident = IncidentRule.find(log);
+        Optional<Harm> incident = IncidentRule.find(log);
         Bake bake = new Bake(log, log.step(), null);
         bake.takeEffect(log, WRITE, log.step(), Bake.DEFAULT_STEPS, false, WriteFacts.of(excuse));
         BakeVerdict verdict = BakeVerdict.notJudged("");

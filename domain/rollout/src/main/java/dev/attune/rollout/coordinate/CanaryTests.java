@@ -16,6 +16,7 @@ import dev.attune.rollout.record.Target;
 import dev.attune.rollout.record.TargetCause;
 import dev.attune.rollout.record.TargetPlacement;
 import dev.attune.rollout.record.VerdictRecord;
+import dev.attune.rollout.rules.FleetRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +36,18 @@ import java.util.function.Predicate;
  *
  * The second test is a second stage, which the plan gains at the first failure. While the value is withdrawn, that stage has no cohort. A canary
  * without work is withdrawn too, and its test begins again. The guards decide whether instances are well, and this class whether they are up.
+ *
+ * <p>A write in an incident gets one short test, because nothing gets well for a second.
  */
 final class CanaryTests {
+
+    /** How long a short test waits for an instance before it chooses its canary without it. */
+    static final long SHORT_WAIT_MILLIS = 2_000;
+
+    // The rest of a short test's time is for the release.
+    private static final double SHORT_TEST_SHARE = 0.93;
+    // If one in so many instances is down without the value, the loss of a canary is no evidence.
+    private static final int INSTANCES_PER_DOWN = 3;
     private final Rollout rollout;
     private final RolloutRecord record;
     private final Strategy.Progressive plan;
@@ -61,6 +72,7 @@ final class CanaryTests {
 
     /** Returns the transition that ends a test, if it has failed or its canary has no work. Empty leaves the stage to the rules of all rollouts. */
     Optional<Transition> endTest() {
+        if (plan.isShortTest()) return endShortTest();
         // Only a rollback restarts an instance with the previous value, and a refusal is no doubt.
         if (rollout.hasRestarts() || findTarget(CanaryTests::hasRefused).isPresent()) return Optional.empty();
         Optional<String> failure = findVerdict(Judgement.DOUBT).or(this::findLoss);
@@ -80,6 +92,61 @@ final class CanaryTests {
         return Optional.of(withdraw(
                 new Rollout(twice, rollout.recordRevision(), rollout.targets()),
                 StepCause.TEST_FAILED.encode() + failure.get()));
+    }
+
+    /** The time counts from the write's arrival, so that neither a slow vote nor a new canary or leader prolongs it. */
+    private Optional<Transition> endShortTest() {
+        if (findVerdict(Judgement.DOUBT).or(() -> findVerdict(Judgement.FAILED)).isPresent()
+                || findTarget(CanaryTests::hasRefused).isPresent()) return Optional.empty();
+        long now = input.nowMillis();
+        boolean isOver = Math.max(input.elapsedMillis(), now - record.times().createdMillis())
+                >= SHORT_TEST_SHARE * plan.stages().getFirst().minimumMillis();
+        Optional<String> loss = findLoss().or(() -> findSilentCanary().filter(_ -> isOver));
+        if (loss.isEmpty() && !isOver) return Optional.empty();
+        if (loss.isPresent() && !areOthersDown())
+            return Optional.of(
+                    Moves.back(rollout, StopCause.FAILURE, VerdictRecord.describe(Judgement.DOUBT, loss.get()), now));
+        String gap = loss.isPresent()
+                ? "the release: its canary was lost, like instances without the value"
+                : findVerdict(Judgement.WAITING).orElse("the release: its guards gave no verdict in time");
+        String why = loss.isEmpty() && findVerdict(Judgement.PASSED).isPresent()
+                ? ""
+                : VerdictRecord.describe(Judgement.NOT_JUDGED, gap);
+        Transition.Move release = Moves.switchFiles(rollout, why, now);
+        return Optional.of(release.with(rollout.targets().entrySet().stream()
+                .filter(each -> hasDied(each.getValue().progress())
+                        && !each.getValue().progress().dropped())
+                .map(each -> new InstanceChange(
+                        each.getKey(),
+                        drop(each.getValue().progress(), release.next().step()),
+                        each.getValue().revision()))
+                .toList()));
+    }
+
+    private Optional<String> findSilentCanary() {
+        for (Map.Entry<InstanceRef, Target> each : rollout.targets().entrySet()) {
+            InstanceProgress progress = each.getValue().progress();
+            boolean isFrozen = progress.state() == InstanceState.ACCEPTED
+                    && !progress.abstains()
+                    && input.elapsedMillis() > FleetRules.RECONNECTION_MILLIS;
+            if (rollout.isCanary(each.getKey())
+                    && (isFrozen || input.absentMillis().containsKey(each.getKey())))
+                return Optional.of("on the canary " + each.getKey() + ": it stopped responding");
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether instances crash or hang without the value too. A deployment only stops them. */
+    private boolean areOthersDown() {
+        int others = 0;
+        int down = 0;
+        for (Map.Entry<InstanceRef, Target> each : rollout.targets().entrySet()) {
+            InstanceProgress progress = each.getValue().progress();
+            if (rollout.isCanary(each.getKey()) || progress.cause().isOrderlyStop()) continue;
+            others++;
+            if (progress.dropped() || input.absentMillis().containsKey(each.getKey())) down++;
+        }
+        return down > 0 && INSTANCES_PER_DOWN * down >= others;
     }
 
     private static boolean hasRefused(InstanceProgress progress) {
@@ -139,11 +206,14 @@ final class CanaryTests {
     }
 
     private InstanceProgress retire(InstanceProgress canary, long step) {
-        TargetPlacement tested = canary.placement().withPlace(TargetPlacement.TESTED);
-        if (canary.state() != InstanceState.LOST)
-            return canary.advance(InstanceState.OFFERED, "", step, input.nowMillis())
-                    .withPlacement(tested);
+        if (canary.state() == InstanceState.LOST) return drop(canary, step);
+        return canary.advance(InstanceState.OFFERED, "", step, input.nowMillis())
+                .withPlacement(canary.placement().withPlace(TargetPlacement.TESTED));
+    }
+
+    private InstanceProgress drop(InstanceProgress canary, long step) {
         String why = "it was lost with the release: " + canary.reason();
+        TargetPlacement tested = canary.placement().withPlace(TargetPlacement.TESTED);
         return new InstanceProgress(InstanceState.LOST, why, step, input.nowMillis(), false, true, tested);
     }
 

@@ -323,6 +323,7 @@ public final class Coordinator {
                 && (record.phase() == Phase.CAN_COMMIT || record.phase() == Phase.ABORTING))
             return checked.voteMillis();
         if (record.phase().isUndo()) return strategy.undoMillis();
+        if (record.phase() == Phase.CAN_COMMIT && record.isShortTest()) return CanaryTests.SHORT_WAIT_MILLIS;
         if (strategy instanceof Strategy.Atomic atomic) {
             if (record.phase() == Phase.CAN_COMMIT) return atomic.deadlines().prepareMillis();
             if (record.phase() == Phase.PRE_COMMIT) return atomic.deadlines().stageMillis();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param absentMillis for each target without a connection: for how long, as {@link Presence} counts it; {@link
  *     Presence#FLAPPING} for one that keeps reconnecting
  * @param elapsedMillis since the leader first saw the record's current step, on a monotonic clock (R7)
- * @param nowMillis epoch milliseconds, for display only
+ * @param nowMillis epoch milliseconds, for display and for the end of a short test
  * @param files the pointers of the rollout's files; used in {@code QUEUED} only
  * @param waits see {@link dev.attune.rollout.record.ActiveRollouts#waits}
  * @param verdict the latest verdict of the guards; null if there is none

@@ -26,7 +26,7 @@ final class Moves {
     }
 
     /** Returns the move that makes the release current for every instance. */
-    static Transition switchFiles(Rollout rollout, String why, long now) {
+    static Transition.Move switchFiles(Rollout rollout, String why, long now) {
         RolloutRecord record = withTargetCount(rollout);
         List<PointerMove> pointers = new ArrayList<>();
         for (FileMove each : listLocked(record))

@@ -87,7 +87,7 @@ public final class RollCall {
                 !next.isWithdrawn()
                         && (next.at().stage() > record.at().stage()
                                 || next.at().bound() > record.at().bound());
-            case DO_COMMIT -> next.cause() != StepCause.CRASH_LOOP;
+            case DO_COMMIT -> next.cause() != StepCause.CRASH_LOOP && !record.isShortTest();
             default -> false;
         };
     }
@@ -95,7 +95,9 @@ public final class RollCall {
     private Optional<Transition> decide(Rollout rollout, CoordinatorInput input, Optional<Transition> move) {
         RolloutPlan plan = rollout.record().plan();
         long canaryMillis = Math.max(plan.strategy().applyMillis(), plan.lostAfterMillis());
-        long bystanderMillis = Math.min(plan.strategy().applyMillis() / 2, BYSTANDER_MILLIS_MAX);
+        long bystanderMillis = rollout.record().isShortTest()
+                ? CanaryTests.SHORT_WAIT_MILLIS
+                : Math.min(plan.strategy().applyMillis() / 2, BYSTANDER_MILLIS_MAX);
         Map<InstanceRef, InstanceProgress> overdue = new TreeMap<>();
         // Without any target, the release would pass every stage untested.
         boolean mayDrop = rollout.listRemaining().stream().anyMatch(responded::contains);

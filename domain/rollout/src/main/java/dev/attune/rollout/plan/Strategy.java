@@ -102,6 +102,11 @@ public sealed interface Strategy {
             Deadlines.requireMillis("undoMillis", 1, undoMillis);
         }
 
+        /** Returns whether this is the test of a write in an incident. No other protected write tolerates lost instances. */
+        public boolean isShortTest() {
+            return undecided == Undecided.PROCEED && tolerance.lostMax() > 0;
+        }
+
         /** Returns this strategy with another stage before the others. If there is no room, it replaces the first one. */
         public Progressive startingWith(Stage first) {
             List<Stage> all = Stream.concat(Stream.of(first), stages.stream().skip(stages.size() < STAGES_MAX ? 0 : 1))

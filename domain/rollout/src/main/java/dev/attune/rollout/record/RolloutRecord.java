@@ -2,6 +2,7 @@ package dev.attune.rollout.record;
 
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.RolloutPlan;
+import dev.attune.rollout.plan.Strategy;
 
 /**
  * The record of a rollout. It is updated by compare-and-set on its revision, so its history is linear (R1).
@@ -91,6 +92,11 @@ public record RolloutRecord(
     /** Returns whether this is a protected write whose first test has failed. */
     public boolean isSecondTest() {
         return kind() == RolloutKind.PROTECTED_WRITE && at.stage() > 0;
+    }
+
+    /** Returns whether this is a protected write in an incident, which gets one test that is short. */
+    public boolean isShortTest() {
+        return plan.strategy() instanceof Strategy.Progressive staged && staged.isShortTest();
     }
 
     public long step() {

@@ -8,7 +8,7 @@ public enum StepCause {
     PAUSED_BY_COMMAND("paused by "),
     /** The files were switched without a canary, because the fleet is in a crash loop. */
     CRASH_LOOP("no instance was running, so the next processes to start tested the release"),
-    /** A tuning step was rolled back so that a write could have its canary. That says nothing about the step. */
+    /** A tuning step or a test was rolled back so that a write could have its canary. That says nothing about its value. */
     GAVE_WAY("it gave way to a write by "),
     /** The first test of a protected write has failed, and its value is withdrawn until the second. */
     TEST_FAILED("the first test failed "),

@@ -15,6 +15,9 @@ public record WriteTimeouts(long firstVoteMillis, long otherVotesMillis, boolean
     /** The timeouts of a dry run. */
     public static final WriteTimeouts DRY_RUN = new WriteTimeouts(8_000, 2_000, false);
 
+    /** Those of the dry run before a short test. The vote of the write must fit into the same request. */
+    public static final WriteTimeouts SHORT_DRY_RUN = new WriteTimeouts(2_000, 1_000, false);
+
     private static final long FIRST_VOTE_MILLIS = 30_000;
 
     public WriteTimeouts(long firstVoteMillis, long otherVotesMillis, boolean silenceRefuses) {

@@ -98,8 +98,7 @@ public final class LeaderSurvey implements TrafficSurvey {
         ObjectNode applications = response.putObject(APPLICATIONS);
         for (SignalScope each : scopes)
             traffic.read(new InstanceScope(each.environment(), each.application()), now, IncidentRule::find)
-                    .ifPresent(found -> applications.putPOJO(
-                            each.application(), new Failure(found.harm().describe(), found.isOnOneInstance())));
+                    .ifPresent(found -> applications.putPOJO(each.application(), new Failure(found.describe())));
         return response;
     }
 

@@ -11,6 +11,7 @@ import dev.attune.health.canary.CanaryEffect;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.CanaryJudge.Decision;
 import dev.attune.health.canary.CanaryRule;
+import dev.attune.health.canary.RepairJudge;
 import dev.attune.health.guards.StageReview;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.TrafficLog;
@@ -26,18 +27,21 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Combines the {@link CanaryJudge}s of the applications that one protected write affects. Not thread-safe. */
 final class ProtectedStage {
     private static final int REPLACEMENTS_MAX = 2;
+    private static final int EARLY_PART_OF_STEP = 3;
 
     private final LeaderTraffic traffic;
     private final Map<SignalScope, CanaryJudge> judges = new HashMap<>();
@@ -102,16 +106,45 @@ final class ProtectedStage {
         if (!verdict.judgement().fails()) return verdict;
         // Only the time of the test shows whether its effect may be intended.
         stop = verdict.reason();
-        mayBeIntended = ask(
-                record,
-                worst,
-                nowMillis,
-                (judge, log) -> CanaryEffect.mayBeIntended(
-                        Period.sum(log.readSince(steps.at(changedMillis) + 1)),
-                        canaries,
-                        log.readReference(log.step()).stepSeconds()));
+        mayBeIntended = mayBeIntended(worst, canaries, steps.at(changedMillis), nowMillis);
         blame = new StageAssessment.Blame(worst.application(), mayBeIntended);
         return verdict;
+    }
+
+    private boolean mayBeIntended(SignalScope scope, Set<String> canaries, long changedStep, long nowMillis) {
+        return read(
+                scope,
+                nowMillis,
+                log -> CanaryEffect.mayBeIntended(
+                        Period.sum(log.readSince(changedStep + 1)),
+                        canaries,
+                        log.readReference(log.step()).stepSeconds()));
+    }
+
+    /** Returns the verdict on the test of a write in an incident. The guards have no say, because they need minutes and a baseline that works. */
+    VerdictRecord decideShortTest(RolloutRecord record, ComparisonGroups sides, long changedMillis, long nowMillis) {
+        blame = null;
+        // The step of a value that arrived in its first moments counts, or the test would end just before its second
+        // step.
+        long step = traffic.steps().at(changedMillis - traffic.steps().millis() / EARLY_PART_OF_STEP);
+        SortedMap<SignalScope, Decision> decisions = new TreeMap<>();
+        for (SignalScope scope : sides.byScope().keySet()) {
+            Set<String> canaries = sides.list(scope, ComparisonSide.CANARY);
+            if (!canaries.isEmpty())
+                decisions.put(scope, read(scope, nowMillis, log -> RepairJudge.decide(log, canaries, step)));
+        }
+        if (decisions.isEmpty()) return verdict(record, Judgement.WAITING, "the release: no instance is connected");
+        SignalScope worst = findWorst(decisions);
+        Decision decision = Objects.requireNonNull(decisions.get(worst));
+        if (!decision.result().fails())
+            return verdict(record, decision.result(), worst.application() + ": " + decision.reason());
+        Set<String> canaries = sides.list(worst, ComparisonSide.CANARY);
+        blame = new StageAssessment.Blame(worst.application(), mayBeIntended(worst, canaries, step, nowMillis));
+        return verdict(record, Judgement.DOUBT, "on " + nameCanary(worst, canaries) + ": " + decision.reason());
+    }
+
+    private static String nameCanary(SignalScope scope, Set<String> canaries) {
+        return "the canary " + scope.application() + "/" + String.join(", ", canaries);
     }
 
     /** Returns whom the latest verdict blames; empty unless it fails a test or gives up. */
@@ -148,10 +181,14 @@ final class ProtectedStage {
     private <T> T ask(
             RolloutRecord record, SignalScope scope, long nowMillis, BiFunction<CanaryJudge, TrafficLog, T> question) {
         long step = traffic.steps().at(Math.min(nowMillis, record.times().phaseMillis()));
-        return traffic.read(
-                new InstanceScope(scope.environment(), scope.application()),
+        return read(
+                scope,
                 nowMillis,
                 log -> question.apply(judges.computeIfAbsent(scope, none -> new CanaryJudge(log, step)), log));
+    }
+
+    private <T> T read(SignalScope scope, long nowMillis, Function<TrafficLog, T> reader) {
+        return traffic.read(new InstanceScope(scope.environment(), scope.application()), nowMillis, reader);
     }
 
     private static SignalScope findWorst(SortedMap<SignalScope, Decision> decisions) {
@@ -165,7 +202,7 @@ final class ProtectedStage {
             Rollout rollout, Map<SignalScope, Decision> decisions, SignalScope worst, Set<String> canaries) {
         RolloutRecord record = rollout.record();
         Decision decision = decisions.getOrDefault(worst, new Decision(Judgement.WAITING, ""));
-        String canary = "the canary " + worst.application() + "/" + String.join(", ", canaries);
+        String canary = nameCanary(worst, canaries);
         if (decision.result() == Judgement.FAILED || decision.result() == Judgement.UNTESTED)
             blame = new StageAssessment.Blame(
                     worst.application(), decision.result() == Judgement.FAILED && mayBeIntended);

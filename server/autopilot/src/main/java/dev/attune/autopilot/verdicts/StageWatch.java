@@ -139,7 +139,7 @@ final class StageWatch {
                     .mapToLong(times::calmFromMillis)
                     .max()
                     .orElse(0);
-            changedAtMillis = Math.max(nowMillis, calmMillis);
+            changedAtMillis = record.isShortTest() ? nowMillis : Math.max(nowMillis, calmMillis);
         }
         long step = signals.steps().at(nowMillis);
         if (step == checkedStep) return Optional.empty();
@@ -148,8 +148,11 @@ final class StageWatch {
         charts.moveTo(record.step());
         Strategy.Progressive progressive = (Strategy.Progressive) record.plan().strategy();
         long minimum = progressive.stages().get(stage).minimumMillis();
-        if (!record.isWithdrawn()) return Optional.of(judge(rollout, sides, minimum, nowMillis));
-        VerdictRecord verdict = protection.awaitRecovery(rollout, sides, changedAtMillis, nowMillis);
+        if (!record.isWithdrawn() && !record.isShortTest())
+            return Optional.of(judge(rollout, sides, minimum, nowMillis));
+        VerdictRecord verdict = record.isShortTest()
+                ? protection.decideShortTest(record, sides, changedAtMillis, nowMillis)
+                : protection.awaitRecovery(rollout, sides, changedAtMillis, nowMillis);
         return Optional.of(new Finding(verdict, evidence(verdict, new EvidenceCollector(), nowMillis)));
     }
 

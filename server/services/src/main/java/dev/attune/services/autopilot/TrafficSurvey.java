@@ -16,11 +16,11 @@ public interface TrafficSurvey {
     /** Returns the applications of a scope that have instances; empty if the leader is too new to know, or does not respond. */
     Optional<Map<String, Application>> run(InstanceScope scope);
 
-    /** Returns those of the applications that are worse than in their last hour; none if the leader does not respond. */
+    /** Returns those of the applications of which most instances are worse than in their last hour; none if the leader does not respond. */
     Map<String, Failure> findIncidents(String environment, Set<String> applications);
 
-    /** An {@link dev.attune.health.bake.Incident} in the form that travels between nodes. */
-    record Failure(String description, boolean isOnOneInstance) {}
+    /** An incident in the form that travels between nodes. */
+    record Failure(String description) {}
 
     /**
      * What the leader knows of one application. {@code ApplicationProtection} says what it gets.

@@ -83,6 +83,17 @@ final class CanaryChoice {
                 + (more > 0 ? "; and " + more + " more" : ""));
     }
 
+    /** Returns why a test would not fit into the time of a repair. */
+    static Optional<String> findDelay(FleetTally votes, List<ForecastGroup> forecasts, boolean restarts) {
+        if (restarts
+                && forecasts.stream()
+                        .flatMap(each -> each.forecast().entries().stream())
+                        .anyMatch(each -> each.status().effect() == KeyStatus.Effect.RESTART_REQUIRED))
+            return Optional.of("a restart takes longer than a test in an incident");
+        return votes.describeSilence(_ -> true)
+                .filter(_ -> votes.agreed().values().stream().allMatch(each -> each < ConnectedReaders.COMPARED_MIN));
+    }
+
     /** Returns whether a write that nobody objects to reaches fewer than this many instances of each application. */
     static boolean reachesFewerThan(int limit, FleetTally votes, Map<String, ConnectedReaders> connected) {
         Map<String, Integer> instances = countVoters(votes);

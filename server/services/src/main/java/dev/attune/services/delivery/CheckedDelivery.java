@@ -15,6 +15,7 @@ import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.rules.FleetTally;
+import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.concurrent.WaitingWrites;
@@ -138,7 +139,7 @@ public final class CheckedDelivery implements InstanceDelivery {
     private PreparedWrite prepare(StoreView view, Order order, @Nullable CanaryTurn canary) {
         ReleaseGate.AdmittedPlan plan = order.plan();
         if (!order.isUrgent()) turns.awaitTurn(view, plan);
-        if (canary != null || order.checks() == RequiredChecks.INCIDENT) displaceTuningStep(view, plan);
+        if (canary != null || order.isRepair()) displaceTuningStep(view, plan);
         if (!order.checks().hasVote() || !plan.allowsVote())
             return new PreparedWrite(plan, toWrites(view, order), DeliveryStatus.NONE);
         InstanceScope scope = findScope(plan.files());
@@ -156,6 +157,8 @@ public final class CheckedDelivery implements InstanceDelivery {
         if (plan.editsRule() && !store.allowsCurrentFormat()) return prepareWithoutLock(ballot, writes);
         if (canary != null && allowsTest(findObstacleToCanary(view, order, proposal, canary)))
             return prepareCanary(ballot);
+        if (order.checks() == RequiredChecks.INCIDENT
+                && allowsTest(findObstacleToShortTest(view, order, () -> proposal))) return prepareCanary(ballot);
         noteException(order);
         boolean votesInRollout = order.strategy() == WriteStrategy.ATOMIC || proposal.measure() > PROPOSAL_BYTES_MAX;
         if (votesInRollout) {
@@ -175,19 +178,28 @@ public final class CheckedDelivery implements InstanceDelivery {
             noteException(order);
             return start.apply(Optional.empty());
         }
-        if (queued) return start.apply(planTest(findTrafficGap(view, plan, readTraffic(view, plan))));
+        if (queued)
+            return start.apply(planTest(
+                    order, findUpgradeGap(order).or(() -> findTrafficGap(view, plan, readTraffic(view, plan)))));
+        Supplier<ProposedWrite> proposal =
+                () -> ProposedWrite.of(plan.toWrites().operations(), view.revision());
+        if (order.isRepair()) {
+            displaceTuningStep(view, plan);
+            Optional<String> obstacle = findObstacleToShortTest(view, order, proposal);
+            turns.awaitTurn(view, plan);
+            return start.apply(planTest(order, obstacle));
+        }
         CanaryTurn turn = new CanaryTurn(canaries, view, order);
         turn.awaitFiles();
         turns.awaitTurn(view, plan);
         displaceTuningStep(view, plan);
-        ProposedWrite proposal = ProposedWrite.of(plan.toWrites().operations(), view.revision());
-        Optional<Strategy.Progressive> test = planTest(findObstacleToCanary(view, order, proposal, turn));
+        Optional<Strategy.Progressive> test = planTest(order, findObstacleToCanary(view, order, proposal.get(), turn));
         return turn.leaveAfter(() -> start.apply(test));
     }
 
-    private Optional<Strategy.Progressive> planTest(Optional<String> obstacle) {
+    private Optional<Strategy.Progressive> planTest(Order order, Optional<String> obstacle) {
         return allowsTest(obstacle)
-                ? Optional.of(WriteRollouts.planTest(survey.get().steps()))
+                ? Optional.of(WriteRollouts.planTest(order, survey.get().steps()))
                 : Optional.empty();
     }
 
@@ -217,10 +229,7 @@ public final class CheckedDelivery implements InstanceDelivery {
         if (proposal.measure() > PROPOSAL_BYTES_MAX) return Optional.of(TOO_LARGE);
         CanaryChoice choice = readTraffic(view, plan);
         if (!choice.hasCandidate()) return findTrafficGap(view, plan, choice);
-        List<RolloutLock> locks = plan.files().stream()
-                .flatMap(each -> each.pointer().stream())
-                .flatMap(pointer -> pointer.locks().stream())
-                .toList();
+        List<RolloutLock> locks = listOtherLocks(order);
         Optional<RolloutRecord> step = rollouts.findTuningStep(view, plan.environment(), locks);
         turn.awaitRollouts(locks.stream()
                 .map(RolloutLock::rollout)
@@ -228,7 +237,8 @@ public final class CheckedDelivery implements InstanceDelivery {
                 .toList());
         // The stage gives every affected application a canary, also one whose traffic would not justify it.
         turn.awaitApplications();
-        WriteVotes.DryRunResult result = votes.runDry(findScope(plan.files()), proposal, view.revision());
+        WriteVotes.DryRunResult result =
+                votes.runDry(findScope(plan.files()), proposal, view.revision(), WriteTimeouts.DRY_RUN);
         Map<String, ConnectedReaders> readers = canaries.applications().listReaders(view, listFiles(plan));
         if (plan.editsRule()) {
             FileSnapshot file = plan.files().get(0);
@@ -242,18 +252,58 @@ public final class CheckedDelivery implements InstanceDelivery {
                         : Optional.of("the rule changes the values of fewer than two instances");
             }
         }
-        Optional<String> obstacle = choice.findObstacle(
-                result.votes(),
-                result.forecasts(),
-                readers,
-                order.restarts().isRequested()
-                        || plan.files().get(0).environment().restart());
+        Optional<String> obstacle = choice.findObstacle(result.votes(), result.forecasts(), readers, mayRestart(order));
         if (obstacle.isPresent()) return obstacle;
         if (order.strategy() == WriteStrategy.ATOMIC) requireAllVotes(result.votes());
         step.ifPresent(each -> turns.displace(view, plan, each));
         if (readers.values().stream().anyMatch(ConnectedReaders::needsListeners))
             RequestWarnings.addDeliveryNote(ProtectedWrites.NON_VOTERS);
         return Optional.empty();
+    }
+
+    /**
+     * Returns why a write in an incident gets no canary. It waits for no other write. A file has only one set of canaries, so a longer test of
+     * the same file is rolled back, which ends the attempt.
+     */
+    private Optional<String> findObstacleToShortTest(StoreView view, Order order, Supplier<ProposedWrite> proposal) {
+        ReleaseGate.AdmittedPlan plan = order.plan();
+        CanaryChoice choice = readTraffic(view, plan);
+        Optional<String> gap = findUpgradeGap(order).or(() -> findTrafficGap(view, plan, choice));
+        if (gap.isPresent()) return gap;
+        List<RolloutLock> locks = listOtherLocks(order);
+        rollouts.findTuningStep(view, plan.environment(), locks)
+                .or(() -> rollouts.findLongTest(view, plan.environment(), locks))
+                .ifPresent(each -> turns.displace(view, plan, each));
+        if (!locks.isEmpty()) return Optional.of("another rollout or repair is changing the same file");
+        ProposedWrite proposed = proposal.get();
+        if (proposed.measure() > PROPOSAL_BYTES_MAX) return Optional.of(TOO_LARGE);
+        WriteVotes.DryRunResult result =
+                votes.runDry(findScope(plan.files()), proposed, view.revision(), WriteTimeouts.SHORT_DRY_RUN);
+        if (order.strategy() == WriteStrategy.ATOMIC) requireAllVotes(result.votes());
+        Map<String, ConnectedReaders> readers = canaries.applications().listReaders(view, listFiles(plan));
+        return CanaryChoice.findDelay(result.votes(), result.forecasts(), mayRestart(order))
+                .or(() -> choice.findObstacle(result.votes(), result.forecasts(), readers, false));
+    }
+
+    /** Returns the locks on the files of a write, whichever keys they are for, without those that it ends. */
+    private static List<RolloutLock> listOtherLocks(Order order) {
+        return order.plan().files().stream()
+                .flatMap(each -> each.pointer().stream())
+                .flatMap(pointer -> pointer.locks().stream())
+                .filter(lock -> !order.replaced().contains(lock.rollout()))
+                .toList();
+    }
+
+    /** A leader of the last release would let a short test wait for a second one. */
+    private Optional<String> findUpgradeGap(Order order) {
+        return order.isRepair() && !store.allowsCurrentFormat()
+                ? Optional.of("writes in an incident are tested only after all nodes are upgraded")
+                : Optional.empty();
+    }
+
+    private static boolean mayRestart(Order order) {
+        return order.restarts().isRequested()
+                || order.plan().files().getFirst().environment().restart();
     }
 
     /** Nodes of the last release cannot read the lock of a canary rule, so its edit gets only the vote. */
@@ -292,10 +342,12 @@ public final class CheckedDelivery implements InstanceDelivery {
 
     /** The instances vote as on any write, so a refusal is as quick and leaves no rollout. */
     private PreparedWrite prepareCanary(WriteVotes.Ballot ballot) {
-        PlannedWrites writes =
-                rollouts.planCanary(ballot.view(), ballot.order(), survey.get().steps());
+        Strategy.Progressive test =
+                WriteRollouts.planTest(ballot.order(), survey.get().steps());
+        PlannedWrites writes = rollouts.planCanary(ballot.view(), ballot.order(), test);
         return new PreparedWrite(ballot.order().plan(), writes, (all, onRefusal) -> {
             FleetTally tally = votes.vote(ballot, all, onRefusal);
+            IncidentRepair.noteTest(test);
             long revision = ballot.view().commit(all.conditions(), all.operations());
             return rollouts.toOpen(Objects.requireNonNull(writes.rollout()), revision)
                     .afterVote(tally.countAgreed());
@@ -306,7 +358,8 @@ public final class CheckedDelivery implements InstanceDelivery {
     public DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision, Set<String> expected) {
         ProposedWrite proposal = ProposedWrite.of(writes, revision);
         if (proposal.measure() > PROPOSAL_BYTES_MAX) return DryRunVote.unchecked(TOO_LARGE);
-        WriteVotes.DryRunResult result = votes.runDry(new InstanceScope(environment, ""), proposal, revision);
+        WriteVotes.DryRunResult result =
+                votes.runDry(new InstanceScope(environment, ""), proposal, revision, WriteTimeouts.DRY_RUN);
         return new DryRunTally(result.votes(), result.forecasts(), expected).toVote();
     }
 

@@ -66,10 +66,10 @@ record PolledVotes(
     }
 
     @Override
-    public DryRunResult runDry(InstanceScope scope, ProposedWrite proposal, long revision) {
+    public DryRunResult runDry(InstanceScope scope, ProposedWrite proposal, long revision, WriteTimeouts timeouts) {
         memory.requireRoom(proposal.measure());
         return waiting.run(false, () -> {
-            try (Poll poll = open(scope, proposal, RestartScope.NONE, WriteTimeouts.DRY_RUN, new HashSet<>())) {
+            try (Poll poll = open(scope, proposal, RestartScope.NONE, timeouts, new HashSet<>())) {
                 return new DryRunResult(poll.voteOnDryRun(revision).tally(), poll.listForecasts());
             }
         });

@@ -1,16 +1,12 @@
 package dev.attune.services.delivery;
 
 import dev.attune.config.instance.InstanceScope;
-import dev.attune.rollout.plan.FileMove;
-import dev.attune.rollout.plan.Strategy;
-import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.IncidentRepair;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.ReleaseGate;
 import dev.attune.services.pipeline.RequiredChecks;
-import dev.attune.services.rollouts.RecentRollouts;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,8 +16,6 @@ import java.util.function.Supplier;
 
 /** Decides whether a write may be the repair of an incident. An incident must open no door for other writes. Thread-safe; blocks. */
 record RepairAdmission(CanaryTurn.Parts queue, Supplier<TrafficSurvey> survey) {
-    // A canary that a value has wedged stays so until somebody restarts it.
-    private static final long RECENT_CANARY_MILLIS = 600_000;
 
     /** See {@link InstanceDelivery#findRepair}. */
     Optional<IncidentRepair> find(StoreView view, InstanceDelivery.Order order) {
@@ -33,10 +27,9 @@ record RepairAdmission(CanaryTurn.Parts queue, Supplier<TrafficSurvey> survey) {
         view.beforeWaiting();
         Set<String> users = turn.listUsers();
         SortedMap<String, String> incidents = new TreeMap<>();
-        survey.get().findIncidents(plan.environment(), users).forEach((application, incident) -> {
-            if (!incident.isOnOneInstance() || !hadCanary(view, plan, application))
-                incidents.put(application, incident.description());
-        });
+        survey.get()
+                .findIncidents(plan.environment(), users)
+                .forEach((application, incident) -> incidents.put(application, incident.description()));
         return incidents.isEmpty() || hasCanaryElsewhere(view, plan, users, incidents) || plan.repeatsStopped(view)
                 ? Optional.empty()
                 : Optional.of(new IncidentRepair(incidents));
@@ -52,26 +45,6 @@ record RepairAdmission(CanaryTurn.Parts queue, Supplier<TrafficSurvey> survey) {
                         && RequiredChecks.canWait(plan)
                         && plan.setsValues()
                         && plan.describePolicy().isEmpty());
-    }
-
-    private boolean hadCanary(StoreView view, ReleaseGate.AdmittedPlan plan, String application) {
-        long sinceMillis = plan.metadata().timeMillis() - RECENT_CANARY_MILLIS;
-        return queue.applications()
-                .listConnected(
-                        view,
-                        RecentRollouts.list(view, plan.environment()).stream()
-                                .filter(each -> mayHaveHarmedCanary(each, sinceMillis))
-                                .flatMap(each -> each.plan().files().stream())
-                                .map(FileMove::file)
-                                .distinct()
-                                .toList())
-                .contains(application);
-    }
-
-    private static boolean mayHaveHarmedCanary(RolloutRecord rollout, long sinceMillis) {
-        return rollout.plan().strategy() instanceof Strategy.Progressive
-                && (!rollout.phase().isEnd()
-                        || (rollout.phase().isFailure() && rollout.times().phaseMillis() >= sinceMillis));
     }
 
     /** Returns whether the write also reaches an application that is well. One that could get no canary anyway gains nothing from a stage. */

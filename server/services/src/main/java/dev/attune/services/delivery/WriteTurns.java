@@ -59,13 +59,13 @@ final class WriteTurns {
         throw view.outdated();
     }
 
-    /** Rolls a staged tuning step back, or waits for one that ends within seconds. Either ends the attempt. */
+    /** Rolls a test or a staged tuning step back, or waits for a step that ends within seconds. Either ends the attempt. */
     void displace(StoreView view, ReleaseGate.AdmittedPlan plan, RolloutRecord step) {
         view.beforeWaiting();
         boolean isStaged = step.plan().strategy() instanceof Strategy.Progressive
-                && (step.phase() == Phase.PENDING || step.phase() == Phase.STAGE);
+                && (step.phase() == Phase.PENDING || step.phase() == Phase.CAN_COMMIT || step.phase() == Phase.STAGE);
         if (!isStaged) awaitRecord(view, RolloutKeys.record(plan.environment(), step.number()));
-        rollouts.endTuningStep(view, plan, step.number());
+        rollouts.displace(view, plan, step.number());
         throw view.outdated();
     }
 

@@ -5,6 +5,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.write.ForecastGroup;
+import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.InstanceDelivery;
@@ -36,7 +37,7 @@ interface WriteVotes {
     /** Warns of the instances that a rollout would not find. */
     void warnOfUnannounced(StoreView view, InstanceScope scope);
 
-    DryRunResult runDry(InstanceScope scope, ProposedWrite proposal, long revision);
+    DryRunResult runDry(InstanceScope scope, ProposedWrite proposal, long revision, WriteTimeouts timeouts);
 
     /** Holds the vote, and fails if the instances refuse the write. */
     FleetTally vote(Ballot ballot, PlannedWrites writes, Function<String, List<Operation>> onRefusal);

@@ -3,13 +3,14 @@ package dev.attune.services.pipeline;
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.kv.Operation;
+import dev.attune.rollout.plan.Strategy;
 import dev.attune.services.audit.Audit;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * Why a write of a protected environment goes out at once.
+ * Why a write of a protected environment waits for no other write, and gets at most a short test.
  *
  * @param incidents describes how each of the failing applications is worse; not empty
  */
@@ -24,12 +25,18 @@ public record IncidentRepair(SortedMap<String, String> incidents) {
         return new PreparedWrite(write.plan(), writes, write.statusWithoutVote(), write.committer());
     }
 
+    /** Tells the author of a write whose test is short how to skip it. */
+    public static void noteTest(Strategy.Progressive test) {
+        if (test.isShortTest())
+            RequestWarnings.addDeliveryNote(
+                    ProtectedWrites.INCIDENT + "the test is short; if you cannot wait, use --intended or --emergency");
+    }
+
     /** Tells the author of a write, and returns its audit records. */
     public List<Operation> announce(ReleaseGate.AdmittedPlan plan, Audit audit) {
         Map.Entry<String, String> first = incidents.entrySet().iterator().next();
-        RequestWarnings.addDeliveryNote(ProtectedWrites.NO_CANARY + first.getKey()
-                + " is already failing, so the write goes out at once and is not undone automatically: "
-                + first.getValue());
+        RequestWarnings.addDeliveryNote(
+                ProtectedWrites.INCIDENT + first.getKey() + " is already failing: " + first.getValue());
         List<String> applications = incidents.keySet().stream()
                 .map(each -> plan.environment() + "/" + each)
                 .toList();

@@ -21,6 +21,7 @@ public interface InstanceDelivery {
      * @param change the id of the change whose edits these are; empty for none
      * @param replaced the rollouts that an urgent write ends. The plan was made as if they had ended
      * @param restarts those of the write that it undoes. If none are requested, the environment decides
+     * @param isRepair whether the write comes during an incident
      */
     record Order(
             ReleaseGate.AdmittedPlan plan,
@@ -28,16 +29,18 @@ public interface InstanceDelivery {
             String change,
             Set<Long> replaced,
             RestartPlan restarts,
-            RequiredChecks checks) {
+            RequiredChecks checks,
+            boolean isRepair) {
         /** Returns whether the write waits for no other write. */
         public boolean isUrgent() {
-            if (plan.isUrgent() || strategy == WriteStrategy.IMMEDIATE) return true;
+            if (isRepair || plan.isUrgent() || strategy == WriteStrategy.IMMEDIATE) return true;
             // An edit of a canary rule needs its file for itself, so it would end the tests of other keys too.
-            return checks.isUrgent() && (checks == RequiredChecks.INCIDENT || !plan.editsRule());
+            return checks.isUrgent() && !plan.editsRule();
         }
 
         public Order asRepair() {
-            return new Order(plan, strategy, change, replaced, restarts, RequiredChecks.INCIDENT);
+            RequiredChecks shorter = checks.hasTest() ? RequiredChecks.INCIDENT : checks;
+            return new Order(plan, strategy, change, replaced, restarts, shorter, true);
         }
     }
 

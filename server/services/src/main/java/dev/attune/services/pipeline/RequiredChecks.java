@@ -33,7 +33,7 @@ public enum RequiredChecks {
     UNDO("the write is an undo"),
     EMERGENCY("the write is an emergency release"),
     FLAG_OFF("the write only switches flags off"),
-    /** Only the leader knows of an incident, so {@link #of} never returns this; see {@link IncidentRepair}. */
+    /** The vote, and a short test. Only the leader knows of an incident, so {@link #of} never returns this; see {@link IncidentRepair}. */
     INCIDENT(""),
     /** The writer cannot wait for minutes, or is a tuning policy, which has guards of its own. */
     CANNOT_WAIT("the SDK, clients of other servers, pins and tuning cannot wait for a test"),
@@ -76,12 +76,12 @@ public enum RequiredChecks {
     }
 
     public boolean hasTest() {
-        return this == CANARY || this == STAGES;
+        return this == CANARY || this == STAGES || this == INCIDENT;
     }
 
     /** Returns whether the write waits behind no test. It replaces one of the same keys. */
     public boolean isUrgent() {
-        return this == LISTED_KEYS || this == FLAG_OFF || this == INCIDENT || this == IMMEDIATE;
+        return this == LISTED_KEYS || this == FLAG_OFF || this == IMMEDIATE;
     }
 
     /** Returns why the write of a protected environment gets no test. */

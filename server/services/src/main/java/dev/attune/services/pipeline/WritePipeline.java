@@ -229,7 +229,7 @@ public final class WritePipeline {
                     : plan.files().get(0).environment().delivery().strategyOrDefault();
             RestartPlan restarts = new UndoneRestarts(view, admitter.rolloutIndex).choose(plan, chosen);
             InstanceDelivery.Order order = new InstanceDelivery.Order(
-                    plan, chosen, change, Set.copyOf(replaced), restarts, chooseChecks(plan, strategy, chosen));
+                    plan, chosen, change, Set.copyOf(replaced), restarts, chooseChecks(plan, strategy, chosen), false);
             if (isFirst) repair = delivery.findRepair(view, order);
             if (repair.isPresent()) order = order.asRepair();
             boolean endsMore = false;

@@ -81,7 +81,9 @@ final class MoveRecorder {
             String advice = WriteCourses.findRepeatCommand(before.environment(), write, stop)
                     .orElse(null);
             if (advice != null) reason = Excerpts.truncate(StoredReasons.stripAdvice(reason), REASON_LENGTH_MAX);
-            if (cause.blocksRetry())
+            // One short test in an incident is too little evidence to hold against a pipeline.
+            boolean isUnproven = before.isShortTest() && (cause == StopCause.GUARD || cause == StopCause.FAILURE);
+            if (cause.blocksRetry() && !isUnproven)
                 writes.addAll(
                         StoppedWrite.planRecords(view, next.withReason(reason), cause, listBlocked(stop), advice));
             if (advice != null) next = next.withReason(IntentAdvice.append(reason, advice));

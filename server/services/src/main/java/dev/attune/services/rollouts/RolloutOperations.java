@@ -168,14 +168,17 @@ public final class RolloutOperations {
                 load.change(),
                 Set.of(),
                 Objects.requireNonNull(full.restarts()),
-                staged ? RequiredChecks.ofStaged(plan) : RequiredChecks.of(plan, request.toAgreement()));
-        Optional<IncidentRepair> repair = staged ? Optional.empty() : pipeline.findRepair(view, usual);
+                staged ? RequiredChecks.ofStaged(plan) : RequiredChecks.of(plan, request.toAgreement()),
+                false);
+        boolean waits = queued && request.taken() == RolloutRequest.Taken.QUEUE;
+        Optional<IncidentRepair> repair = staged || waits ? Optional.empty() : pipeline.findRepair(view, usual);
         InstanceDelivery.Order order = repair.isPresent() ? usual.asRepair() : usual;
         return pipeline.startInTurn(view, order, queued, test -> {
             pipeline.checks().runBeforeStart(plan);
             RolloutRequest.Load all = load;
             for (Operation each :
                     repair.map(found -> found.announce(plan, audit)).orElse(List.of())) all = all.with(number -> each);
+            test.ifPresent(IncidentRepair::noteTest);
             if (test.isPresent() && staged)
                 all = all.with(number -> WriteRollouts.markFirstStage(plan.environment(), number));
             RolloutRequest tested = test.map(each -> staged ? full.startingWith(each) : full.asTest(each))

@@ -119,7 +119,7 @@ public final class WriteEnding {
         return planReplacement(view, plan, writes.moves(), replaced, reason);
     }
 
-    /** Plans the rollback of a tuning step, after which a write is planned again. */
+    /** Plans the rollback of a tuning step or of a test, after which a write is planned again. It makes no stopped edit. */
     Transition.Part planGivingWay(StoreView view, ReleaseGate.AdmittedPlan plan, long step) {
         return planReplacement(
                 view,
@@ -145,7 +145,7 @@ public final class WriteEnding {
             if (running.phase() != Phase.QUEUED) running.plan().files().forEach(each -> files.add(each.file()));
             RolloutRecord ended = toReplaced(running, reason);
             parts.add(planEnd(view, stored, ended, plan.metadata().author()));
-            if (!running.phase().isUndo()) stopped.add(ended);
+            if (!running.phase().isUndo() && ended.cause() != StepCause.GAVE_WAY) stopped.add(ended);
         }
         parts.add(new Transition.Part(List.of(), StoppedWrite.planRecords(view, stopped, StopCause.PERSON)));
         Map<Coordinate, PlannedWrites.Move> urgent = new HashMap<>();

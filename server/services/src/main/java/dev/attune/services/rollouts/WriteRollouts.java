@@ -9,6 +9,7 @@ import dev.attune.config.release.StoredRelease;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.CanaryRule;
+import dev.attune.health.canary.RepairJudge;
 import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.AttuneException;
@@ -53,6 +54,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The rollouts that deliver ordinary writes. One takes over a checked write whose outcome stays open. One also holds the vote of a write that
@@ -141,12 +143,7 @@ public final class WriteRollouts {
         RolloutCounter counter = RolloutCounter.read(view, scope.environment());
         PlannedWrites writes = withEndings(view, order, plan.toWrites(counter.next()));
         RolloutRecord record = createRecord(counter, order, toPlan(order, writes.listMoves(), checked));
-        Optional<FollowUpRestart> restart = FollowUpRestart.plan(view, order, counter.next() + 1);
-        List<Operation> records = new ArrayList<>(
-                restart.isEmpty()
-                        ? counter.store(record)
-                        : counter.store(record, restart.get().record()));
-        restart.ifPresent(each -> records.addAll(each.storeTargets()));
+        List<Operation> records = planStart(view, order, counter, record);
         if (!checked) records.addAll(audit.recordFiles(record.plan().author(), record, "started"));
         RolloutId id = new RolloutId(scope.environment(), counter.next());
         return new PreparedWrite(
@@ -154,6 +151,17 @@ public final class WriteRollouts {
                     view.commit(all.conditions(), all.operations());
                     return awaitOutcome(id, checked ? WriteTimeouts.RESPONSE_MILLIS - view.elapsedMillis() : 0);
                 });
+    }
+
+    private static List<Operation> planStart(
+            StoreView view, InstanceDelivery.Order order, RolloutCounter counter, RolloutRecord record) {
+        Optional<FollowUpRestart> restart = FollowUpRestart.plan(view, order, counter.next() + 1);
+        List<Operation> records = new ArrayList<>(
+                restart.isEmpty()
+                        ? counter.store(record)
+                        : counter.store(record, restart.get().record()));
+        restart.ifPresent(each -> records.addAll(each.storeTargets()));
+        return records;
     }
 
     private RolloutRecord createRecord(RolloutCounter counter, InstanceDelivery.Order order, RolloutPlan plan) {
@@ -168,34 +176,35 @@ public final class WriteRollouts {
     }
 
     /** Returns the writes that start the rollout of a protected write: one canary of each application, and then everybody. */
-    public PlannedWrites planCanary(StoreView view, InstanceDelivery.Order order, Steps steps) {
+    public PlannedWrites planCanary(StoreView view, InstanceDelivery.Order order, Strategy.Progressive test) {
         String environment = order.plan().environment();
         RolloutCounter counter = RolloutCounter.read(view, environment);
-        PlannedWrites writes = order.plan().toWrites(counter.next());
+        PlannedWrites writes = withEndings(view, order, order.plan().toWrites(counter.next()));
         RolloutPlan checked = toPlan(order, writes.listMoves(), true);
         RolloutPlan plan = new RolloutPlan(
                 checked.files(),
-                planTest(steps),
+                test,
                 checked.author(),
                 checked.message(),
                 "",
                 RolloutRequestReader.LOST_MILLIS,
                 checked.change(),
                 checked.restarts());
-        List<Operation> records = new ArrayList<>(counter.store(createRecord(counter, order, plan)));
+        List<Operation> records = planStart(view, order, counter, createRecord(counter, order, plan));
         records.add(Operation.Put.of(RolloutKeys.guards(environment, counter.next()), CANARY_GUARDS));
         return writes.with(List.of(counter.unchanged()), records).byRollout(new RolloutId(environment, counter.next()));
     }
 
     /** Returns the strategy of a protected write. */
-    public static Strategy.Progressive planTest(Steps steps) {
+    public static Strategy.Progressive planTest(InstanceDelivery.Order order, Steps steps) {
         Deadlines usual = Deadlines.DEFAULT;
-        long stageMillis = steps.times(CanaryRule.STAGE_STEPS);
+        boolean isShort = order.isRepair();
+        long stageMillis = steps.times(isShort ? RepairJudge.STEPS : CanaryRule.STAGE_STEPS);
         return new Strategy.Progressive(
                 List.of(Stage.count(1, stageMillis, true)),
-                Strategy.Tolerance.NONE,
+                isShort ? new Strategy.Tolerance(Integer.MAX_VALUE, 0) : Strategy.Tolerance.NONE,
                 usual.applyMillis(),
-                steps.times(CanaryRule.DEADLINE_STEPS) - stageMillis + VERDICT_MARGIN_MILLIS,
+                isShort ? 1 : steps.times(CanaryRule.DEADLINE_STEPS) - stageMillis + VERDICT_MARGIN_MILLIS,
                 Strategy.Progressive.Undecided.PROCEED,
                 usual.undoMillis());
     }
@@ -206,12 +215,24 @@ public final class WriteRollouts {
 
     /** Returns the rollout of a tuning step that holds one of these locks. */
     public Optional<RolloutRecord> findTuningStep(StoreView view, String environment, List<RolloutLock> locks) {
+        return readHolders(view, environment, locks)
+                .filter(record -> isTuned(view, record.plan().files().get(0)))
+                .findFirst();
+    }
+
+    /** Returns the protected write that holds one of these locks and has yet to pass its tests, unless it is a repair. */
+    public Optional<RolloutRecord> findLongTest(StoreView view, String environment, List<RolloutLock> locks) {
+        return readHolders(view, environment, locks)
+                .filter(each -> each.kind() == RolloutKind.PROTECTED_WRITE && !each.isShortTest())
+                .filter(each -> each.phase() != Phase.DO_COMMIT && !each.phase().isUndo())
+                .findFirst();
+    }
+
+    private static Stream<RolloutRecord> readHolders(StoreView view, String environment, List<RolloutLock> locks) {
         return locks.stream()
                 .filter(lock -> !lock.isOfWrite())
                 .flatMap(lock -> view.get(RolloutKeys.record(environment, lock.rollout())).stream())
-                .map(stored -> RolloutRecordCodec.decodeRecord(stored.value()))
-                .filter(record -> isTuned(view, record.plan().files().get(0)))
-                .findFirst();
+                .map(stored -> RolloutRecordCodec.decodeRecord(stored.value()));
     }
 
     private static boolean isTuned(StoreView view, FileMove move) {
@@ -221,8 +242,8 @@ public final class WriteRollouts {
                         .isPresent();
     }
 
-    /** Rolls a tuning step back for the sake of a write, or ends the attempt if the step has moved on. */
-    public void endTuningStep(StoreView view, ReleaseGate.AdmittedPlan plan, long number) {
+    /** Rolls a tuning step or a test back for the sake of a write, or ends the attempt if it has moved on. */
+    public void displace(StoreView view, ReleaseGate.AdmittedPlan plan, long number) {
         Transition.Part end = endings.planGivingWay(view, plan, number);
         if (!store.run(new Operation.Txn(end.compares(), end.writes(), List.of()))
                 .succeeded()) throw view.outdated();

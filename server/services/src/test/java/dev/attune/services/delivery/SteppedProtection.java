@@ -10,6 +10,8 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.rules.FleetTally;
+import dev.attune.rollout.rules.Response;
+import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.instances.InstanceDirectory;
@@ -46,6 +48,9 @@ public final class SteppedProtection implements InstanceDelivery {
 
     /** Makes a write report its rollout or its wait, as in the product. The test must then end the wait. */
     public volatile boolean reportsWaits;
+
+    /** Lets only one instance respond to a dry run. */
+    public volatile boolean hangs;
 
     private final Keyspace keyspace;
     private final Set<Long> renewed = ConcurrentHashMap.newKeySet();
@@ -163,8 +168,11 @@ public final class SteppedProtection implements InstanceDelivery {
         public void warnOfUnannounced(StoreView view, InstanceScope scope) {}
 
         @Override
-        public DryRunResult runDry(InstanceScope scope, ProposedWrite proposal, long revision) {
-            return new DryRunResult(accept(scope), List.of());
+        public DryRunResult runDry(InstanceScope scope, ProposedWrite proposal, long revision, WriteTimeouts timeouts) {
+            var silent = new Response(scope.application(), "hung", Response.State.SILENT, "");
+            return new DryRunResult(
+                    hangs ? new FleetTally(Map.of(scope.application(), 1), List.of(silent), 0, "") : accept(scope),
+                    List.of());
         }
 
         @Override

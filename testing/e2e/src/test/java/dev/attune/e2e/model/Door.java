@@ -184,9 +184,18 @@ record Door(String checks, String before, String steps) {
         doors.add(new Door("unprotected", UNPROTECT, SET));
         doors.add(new Door("unprotected", UNPROTECT, RELEASE + " --strategy staged"));
         for (String write : List.of(SET, RELEASE)) {
-            doors.add(new Door("intended", "", write + " --intended"));
-            doors.add(new Door("incident", "@incident", write));
+            for (String before : List.of("", "@incident"))
+                doors.add(new Door("intended", before, write + " --intended"));
+            doors.add(new Door("immediate", "@incident", write + " --strategy immediate"));
+            doors.add(new Door("incident", "@incident", write + " --strategy atomic"));
+            doors.add(new Door("incident", OTHER_KEY + "; @incident", write));
         }
+        for (String write : List.of(SET, RELEASE, "apply prod source", "PUT " + PATH + " pool: 500"))
+            doors.add(new Door("incident", "@incident", write));
+        doors.add(new Door("incident", DRAFT + "; @incident", "change release prod $CHANGE"));
+        doors.add(new Door("incident", OTHER_ROLLOUT + "; @incident", RELEASE + " --if-busy override"));
+        doors.add(new Door("canary", OTHER_KEY + "; @incident", RELEASE + " --if-busy queue --wait"));
+        doors.add(new Door("emergency", "@incident", SET + " --emergency -m outage"));
         doors.add(new Door("listed-keys", "environment settings prod --untested-key po*", SET));
         doors.add(new Door("listed-keys", "environment settings prod --untested-key shop:POOL", RELEASE));
         doors.add(new Door("emergency", "", SET + " --emergency -m outage"));

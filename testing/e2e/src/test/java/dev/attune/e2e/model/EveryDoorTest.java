@@ -221,7 +221,7 @@ class EveryDoorTest {
                 case "@pin" -> {
                     return node.pin(500, "sale");
                 }
-                case "@incident" -> node.protection.incidents.put("shop", new TrafficSurvey.Failure("all fail", false));
+                case "@incident" -> node.protection.incidents.put("shop", new TrafficSurvey.Failure("all fail"));
                 case "@later" -> {
                     node.millis.set(LATER_MILLIS + 1_000);
                     node.changes.releaseDue();

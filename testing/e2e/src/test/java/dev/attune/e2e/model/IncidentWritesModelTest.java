@@ -2,12 +2,16 @@ package dev.attune.e2e.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.api.rollouts.ProtectedWrites;
+import dev.attune.http.Json;
 import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.services.autopilot.TrafficSurvey;
+import dev.attune.workflows.history.HistoryQuery;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The writes of a protected environment while the leader finds an application in an incident. */
@@ -56,60 +61,130 @@ class IncidentWritesModelTest {
     }
 
     @Test
-    void repair_reachesAllInstancesAtOnce_andOtherApplicationsKeepTheirStage() {
-        fail("shop", false);
+    void repair_getsAShortTest_andOtherApplicationsKeepTheirs() {
+        fail("shop");
 
         set("bob", SHOP, "a", 1).requireSuccess();
         set("bob", MAIL, "a", 1).requireSuccess();
+        pass(Duration.ofSeconds(27));
+        requireOnCanary(SHOP, "a", 1);
 
+        pass(Duration.ofSeconds(3));
         assertThat(readValues(SHOP, "a")).containsOnly("1");
-        assertThat(readValues(MAIL, "a")).containsOnlyOnce("1").contains("0");
+        requireOnCanary(MAIL, "a", 1);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "?strategy=checked"})
-    void repairOfTheKeyOnTheCanary_endsThatWrite_andSaysSo(String options) {
+    @CsvSource({"PASSED, passed", "WAITING, not-judged", "DOUBT, failed"})
+    void recordOfARepair_saysWhetherItsTestJudgedIt(Judgement judgement, String outcome) {
+        fail("shop");
+        set("bob", SHOP, "a", 1).requireSuccess();
+
+        node.rollouts.judge(InMemoryNode.ENVIRONMENT, 1, judgement, "shop: the test's verdict", null);
+        node.settle();
+        pass(Duration.ofSeconds(30));
+
+        HistoryQuery query = new HistoryQuery(InMemoryNode.ENVIRONMENT, "", "", "", 0, Long.MAX_VALUE, 1);
+        JsonNode write = Json.tree(Json.write(
+                node.history.list(InMemoryNode.OPERATOR, query).writes().getFirst()));
+        assertThat(write.findPath("checks").asText()).isEqualTo("incident");
+        assertThat(write.findPath("tests").findValuesAsText("outcome")).containsExactly(outcome);
+    }
+
+    @Test
+    void repairThatIsWorse_isStopped_withoutAStoppedEdit() {
+        fail("shop");
+        set("bob", SHOP, "a", 1).requireSuccess();
+
+        endStage(1, Judgement.DOUBT);
+        assertThat(readValues(SHOP, "a")).containsOnly("0");
+        assertThat(readRollout(1).phase()).isEqualTo(Phase.ROLLED_BACK);
+
+        set("bob", SHOP, "a", 1).requireSuccess();
+        assertThat(readRollout(2).isShortTest()).isTrue();
+    }
+
+    @Test
+    void repairThatAPersonAborts_isAStoppedEdit() {
+        fail("shop");
+        set("bob", SHOP, "a", 1).requireSuccess();
+        node.send("ann", "POST", "/rollouts/1/abort", "").requireSuccess();
+
+        set("bob", SHOP, "a", 1).requireSuccess();
+        assertThat(readRollout(2).isShortTest()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', PASSED, 2", "?strategy=checked, PASSED, 2", "'', DOUBT, 0"})
+    void repairOfTheKeyOnTheCanary_endsThatWrite_andSaysSo(String options, Judgement judgement, String value) {
         set("ann", SHOP, "a", 1).requireSuccess();
-        fail("shop", false);
+        fail("shop");
 
         node.send("bob", "PUT", SHOP.toPath() + "/keys/a" + options, "2").requireSuccess();
 
-        assertThat(readValues(SHOP, "a")).containsOnly("2");
+        requireOnCanary(SHOP, "a", 2);
         assertThat(readRollout(1).phase()).isEqualTo(Phase.ROLLED_BACK);
         assertThat(readRollout(1).reason()).isEqualTo("an urgent write by bob replaced it");
+        endStage(2, judgement);
+        assertThat(readValues(SHOP, "a")).containsOnly(value);
+    }
+
+    @Test
+    void testOfAnotherKeyOfTheFile_givesWay_withoutAStoppedEdit() {
+        set("ann", SHOP, "a", 1).requireSuccess();
+        fail("shop");
+
+        set("bob", SHOP, "b", 2).requireSuccess();
+
+        requireOnCanary(SHOP, "b", 2);
+        assertThat(readValues(SHOP, "a")).containsOnly("0");
+        assertThat(readRollout(1).reason()).isEqualTo("it gave way to a write by bob");
+        endStage(2, Judgement.PASSED);
+        set("ann", SHOP, "a", 1).requireSuccess();
+        assertThat(readRollout(3).isShortTest()).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void repairOfAnotherKeyOrFile_outlastsTheStage_whichGetsItsOwnOutcome(boolean passes) {
+    void repairOfAnotherFile_isTestedBesideTheStage_whichGetsItsOwnOutcome(boolean passes) {
         set("ann", SHOP, "a", 1).requireSuccess();
-        fail("shop", false);
+        fail("shop");
 
-        set("bob", SHOP, "b", 2).requireSuccess();
         set("bob", SECOND, "a", 3).requireSuccess();
+        requireOnCanary(SECOND, "a", 3);
+        endStage(2, Judgement.PASSED);
+        requireOnCanary(SHOP, "a", 1);
 
-        assertThat(readValues(SHOP, "b")).containsOnly("2");
-        assertThat(readValues(SECOND, "a")).containsOnly("3");
-        assertThat(readValues(SHOP, "a")).containsOnlyOnce("1");
         endStage(1, passes ? Judgement.PASSED : Judgement.FAILED);
         assertThat(readValues(SHOP, "a")).containsOnly(passes ? "1" : "0");
+        assertThat(readValues(SECOND, "a")).containsOnly("3");
+    }
+
+    @Test
+    void secondRepairOfAFile_neitherEndsTheFirstNorWaitsForIt() {
+        fail("shop");
+        set("ann", SHOP, "a", 1).requireSuccess();
+
+        set("bob", SHOP, "b", 2).requireSuccess();
+
         assertThat(readValues(SHOP, "b")).containsOnly("2");
+        requireOnCanary(SHOP, "a", 1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "b"})
     void repair_getsPastAWriteThatWaitsForItsSecondTest(String key) {
         set("ann", SHOP, "a", 1).requireSuccess();
-        node.rollouts.judge(InMemoryNode.ENVIRONMENT, 1, Judgement.DOUBT, "errors");
-        node.settle();
+        endStage(1, Judgement.DOUBT);
         assertThat(readRollout(1).isWithdrawn()).isTrue();
-        fail("shop", false);
+        fail("shop");
 
         set("bob", SHOP, key, 2).requireSuccess();
+        endStage(2, Judgement.PASSED);
 
         assertThat(readValues(SHOP, key)).containsOnly("2");
         assertThat(readValues(SHOP, "a")).doesNotContain("1");
-        assertThat(readRollout(1).phase()).isEqualTo(key.equals("a") ? Phase.ROLLED_BACK : Phase.STAGE);
+        assertThat(readRollout(1).phase()).isEqualTo(Phase.ROLLED_BACK);
     }
 
     @Test
@@ -117,67 +192,75 @@ class IncidentWritesModelTest {
         set("ann", SECOND, "a", 1).requireSuccess();
         requireWaiting(set("bob", SHOP, "a", 1));
         requireWaiting(set("bob", SHOP, "b", 1));
-        fail("shop", false);
+        fail("shop");
 
         requireWaiting(set("bob", SHOP, "b", 1));
         set("cy", SHOP, "a", 2).requireSuccess();
+        endStage(2, Judgement.PASSED);
         endStage(1, Judgement.PASSED);
 
         assertThat(set("bob", SHOP, "a", 1).text()).contains("a later write by cy");
         set("bob", SHOP, "b", 1).requireSuccess();
         assertThat(readValues(SHOP, "a")).containsOnly("2");
-        assertThat(readValues(SHOP, "b")).containsOnlyOnce("1").contains("0");
+        assertThat(readRollout(3).isShortTest()).isFalse();
     }
 
     @Test
     void repetitionOfAStoppedEdit_keepsItsStage_andAnotherValueDoesNot() {
         set("ann", SHOP, "a", 1).requireSuccess();
         endStage(1, Judgement.FAILED);
-        fail("shop", false);
+        fail("shop");
 
         set("bob", SHOP, "a", 1).requireSuccess();
-        assertThat(readValues(SHOP, "a")).containsOnlyOnce("1").contains("0");
-
+        assertThat(readRollout(2).isShortTest()).isFalse();
         set("bob", SHOP, "a", 2).requireSuccess();
-        assertThat(readValues(SHOP, "a")).containsOnly("2");
+        assertThat(readRollout(3).isShortTest()).isTrue();
     }
 
     @Test
     void repetitionOfTheValueOnTheCanary_waits() {
         set("ann", SHOP, "a", 1).requireSuccess();
-        fail("shop", false);
+        fail("shop");
 
         requireWaiting(set("bob", SHOP, "a", 1));
     }
 
     @Test
     void writeOfAPublicFile_isARepairOnlyIfAllItsUsersFail() {
-        fail("shop", false);
+        fail("shop");
         node.send("bob", "PUT", SHARED + "/keys/timeout", "1").requireSuccess();
-        assertThat(readRollout(1).phase()).isEqualTo(Phase.STAGE);
+        assertThat(readRollout(1).isShortTest()).isFalse();
 
-        fail("mail", false);
+        fail("mail");
         node.send("bob", "PUT", SHARED + "/keys/timeout", "2").requireSuccess();
         assertThat(readRollout(1).phase()).isEqualTo(Phase.ROLLED_BACK);
+        pass(Duration.ofSeconds(30));
         assertThat(node.send("bob", "GET", SHARED, "").text()).contains("timeout: 2");
     }
 
     @Test
-    void harmToOneInstance_isAnIncidentUnlessItMayHaveBeenACanary() {
-        set("ann", SHOP, "a", 1).requireSuccess();
-        fail("shop", true);
-        fail("mail", true);
+    void repairOfInstancesThatHang_goesOutAtOnce() {
+        fail("shop");
+        node.protection.hangs = true;
 
-        set("bob", MAIL, "a", 1).requireSuccess();
-        assertThat(readValues(MAIL, "a")).containsOnly("1");
-        endStage(1, Judgement.FAILED);
-        set("bob", SHOP, "b", 1).requireSuccess();
-        assertThat(readValues(SHOP, "b")).containsOnlyOnce("1").contains("0");
-        requireWaiting(set("bob", SECOND, "a", 1));
+        set("bob", SHOP, "a", 1).requireSuccess();
+
+        assertThat(readValues(SHOP, "a")).containsOnly("1");
     }
 
-    private void fail(String application, boolean isOnOneInstance) {
-        node.protection.incidents.put(application, new TrafficSurvey.Failure("all fail", isOnOneInstance));
+    private void pass(Duration time) {
+        node.millis.addAndGet(time.toMillis());
+        node.settle();
+    }
+
+    private void requireOnCanary(ProtectedFile file, String key, int value) {
+        assertThat(readValues(file, key))
+                .containsOnlyOnce(Integer.toString(value))
+                .containsOnly("0", Integer.toString(value));
+    }
+
+    private void fail(String application) {
+        node.protection.incidents.put(application, new TrafficSurvey.Failure("all fail"));
     }
 
     /** Retries once without a pause, as clients do. */

@@ -1,0 +1,143 @@
+package dev.attune.health.canary;
+
+import dev.attune.health.canary.CanaryJudge.Decision;
+import dev.attune.health.compare.Comparison;
+import dev.attune.health.compare.Found;
+import dev.attune.health.compare.Harm;
+import dev.attune.health.compare.Observed;
+import dev.attune.health.compare.Thresholds;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.Reference;
+import dev.attune.health.work.Symptom;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.WorkKind;
+import dev.attune.model.rollout.Judgement;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides the short test of a write in an incident, in which neither the past nor the other instances are well. */
+public final class RepairJudge {
+
+    /** The write waits for at most 30 seconds. */
+    public static final int STEPS = 3;
+
+    private final Reference past;
+    private final Set<String> canaries;
+    private final List<Period> all;
+    private final List<Period> own = new ArrayList<>();
+    private final List<Period> others = new ArrayList<>();
+    private final List<String> otherNames;
+
+    private RepairJudge(TrafficLog log, Set<String> canaries, long changedStep) {
+        this.canaries = canaries;
+        past = log.readReference(changedStep);
+        all = log.readSince(changedStep + 1);
+        otherNames = Period.sum(all).instances().names().stream()
+                .filter(each -> !canaries.contains(each))
+                .toList();
+        for (Period step : all) {
+            own.add(step.limitTo(canaries));
+            others.add(step.limitTo(otherNames));
+        }
+        for (WorkKind kind : WorkKind.values()) {
+            List<Period> followed = log.follow(kind, canaries, changedStep + 1);
+            for (int i = 0; kind != WorkKind.REQUESTS && i < all.size(); i++) {
+                own.set(i, own.get(i).withOther(kind, followed.get(i)));
+                others.set(
+                        i, others.get(i).withOther(kind, all.get(i).select(kind).minus(followed.get(i))));
+            }
+        }
+    }
+
+    /** Must be called once in each step. The caller releases a write that is still waiting when its time is over. */
+    public static Decision decide(TrafficLog log, Set<String> canaries, long changedStep) {
+        return new RepairJudge(log, canaries, changedStep).decide();
+    }
+
+    private Decision decide() {
+        // The past may be the same incident, which would excuse the other instances.
+        List<Harm> gains = compare(Observed.beside(otherNames, others, own), past.withUsual(Period.NONE), own);
+        Optional<Harm> harm = Stream.concat(
+                        compare(Observed.beside(canaries, own, others), past, others).stream(), listDecline().stream())
+                .filter(each -> gains.stream().noneMatch(gain -> outweighs(gain, each)))
+                .findFirst()
+                .or(() -> findUnready(canaries)
+                        .filter(_ -> findUnready(otherNames).isEmpty()));
+        if (harm.isPresent()) return new Decision(Judgement.DOUBT, harm.get().describe());
+        if (hasFallenSilent())
+            return new Decision(Judgement.DOUBT, "it has stopped reporting, unlike the other instances");
+        return !gains.isEmpty() && hasImproved()
+                ? new Decision(Judgement.PASSED, "the canary is clearly better than the other instances")
+                : new Decision(
+                        Judgement.WAITING, "it is in an incident, and its canary is neither clearly better nor worse");
+    }
+
+    /** Nothing is worse than work that never succeeds. */
+    private static List<Harm> compare(Observed observed, Reference reference, List<Period> beside) {
+        return Comparison.compare(observed, reference, Thresholds.SUDDEN).stream()
+                .map(Found::harm)
+                .filter(each ->
+                        Period.total(beside, step -> step.select(each.kind()).get(each.subject()))
+                                        .done()
+                                > 0)
+                .toList();
+    }
+
+    /** A longer timeout turns failures into slow successes, and a shorter one turns a hang into failures. */
+    private static boolean outweighs(Harm gain, Harm harm) {
+        return gain.symptom() != Symptom.SLOWS
+                && (harm.symptom() == Symptom.SLOWS
+                        || (gain.symptom() != harm.symptom() && gain.subject().equals(harm.subject())));
+    }
+
+    /** Returns how canaries that were better than the other instances have got worse, while those have not. */
+    private List<Harm> listDecline() {
+        boolean wereBetter = isGross(Observed.of(List.of(recall(otherNames).usual())), recall(canaries));
+        return wereBetter && !isGross(observe(otherNames), recall(otherNames))
+                ? compare(
+                        observe(canaries),
+                        recall(canaries),
+                        List.of(recall(canaries).usual()))
+                : List.of();
+    }
+
+    private static boolean isGross(Observed observed, Reference reference) {
+        return Comparison.findClearest(observed, reference, Thresholds.GROSS).isPresent();
+    }
+
+    private Optional<Harm> findUnready(Collection<String> instances) {
+        return Comparison.findClearest(
+                observe(instances),
+                recall(instances),
+                Thresholds.GROSS.only(each -> each.symptom() == Symptom.UNREADY));
+    }
+
+    private Observed observe(Collection<String> instances) {
+        return Observed.of(all.stream().map(each -> each.limitTo(instances)).toList());
+    }
+
+    /** Returns how some instances did in the moments before the write. */
+    private Reference recall(Collection<String> instances) {
+        return past.withUsual(past.latest().limitTo(instances));
+    }
+
+    private boolean hasImproved() {
+        return isGross(
+                Observed.of(List.of(recall(canaries).usual())),
+                past.withUsual(Period.sum(all).limitTo(canaries)));
+    }
+
+    /** A late report can leave one step empty. */
+    private boolean hasFallenSilent() {
+        Period heard = past.latest();
+        return all.size() > past.stepsPerReport()
+                && heard.limitTo(canaries).isHeard()
+                && !Period.sum(own).isHeard()
+                && otherNames.size() + canaries.size()
+                        >= heard.instances().names().size();
+    }
+}

@@ -31,7 +31,9 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.binder.grpc.MetricCollectingClientInterceptor;
 import io.micrometer.core.instrument.binder.grpc.MetricCollectingServerInterceptor;
+import io.micrometer.core.instrument.binder.grpc.ObservationGrpcClientInterceptor;
 import io.micrometer.core.instrument.binder.grpc.ObservationGrpcServerInterceptor;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
@@ -285,7 +287,7 @@ final class LibraryTimersTest {
 
     @ParameterizedTest
     @CsvSource({"true,true", "true,false", "false,true", "false,false"})
-    void grpcServer(boolean isObserved, boolean throwsException) throws IOException {
+    void grpcServerAndClient(boolean isObserved, boolean throwsException) throws IOException {
         ServerInterceptor interceptor = isObserved
                 ? new ObservationGrpcServerInterceptor(observations)
                 : new MetricCollectingServerInterceptor(meters);
@@ -310,7 +312,12 @@ final class LibraryTimersTest {
                 .intercept(interceptor)
                 .build()
                 .start();
-        ManagedChannel channel = InProcessChannelBuilder.forName(name).build();
+        ManagedChannel channel = InProcessChannelBuilder.forName(name)
+                .intercept(
+                        isObserved
+                                ? new ObservationGrpcClientInterceptor(observations)
+                                : new MetricCollectingClientInterceptor(meters))
+                .build();
         try {
             for (int i = 0; i < 2; i++)
                 assertThat(ClientCalls.blockingUnaryCall(channel, charge, CallOptions.DEFAULT, "good"))
@@ -319,6 +326,10 @@ final class LibraryTimersTest {
                     .isInstanceOf(StatusRuntimeException.class);
 
             assertWork(WorkKind.CALLS, "the method shop.Billing/Charge");
+            await().untilAsserted(() -> assertThat(
+                            readWork().select(WorkKind.OUTGOING).get("the method shop.Billing/Charge"))
+                    .extracting(Work::done, Work::failed, Work::all)
+                    .containsExactly(2.0, 1.0, 3.0));
         } finally {
             channel.shutdownNow();
             server.shutdownNow();

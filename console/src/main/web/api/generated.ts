@@ -1285,7 +1285,7 @@ export interface components {
             figures: string;
             /** @description dies, unready, fails, rejects, abandoned, redirects, silent, slows or new-error */
             kind: string;
-            /** @description The work that is harmed, and that the chart counts: messages, calls, queries, runs or operations; absent for HTTP requests. */
+            /** @description The work that is harmed, and that the chart counts: messages, calls, queries, runs, operations or outgoing; absent for HTTP requests. */
             work?: string;
             /** @description Such as why the write was not undone automatically. */
             remark?: string;

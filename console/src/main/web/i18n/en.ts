@@ -1146,6 +1146,7 @@ export const en = {
     queries: "GraphQL requests",
     runs: "Runs",
     operations: "Operations",
+    outgoing: "Outgoing calls",
   },
   workOutcomes: { failed: "Failed", other: "Refused and canceled" },
   meanDuration: "Mean duration",

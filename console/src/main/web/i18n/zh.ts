@@ -1087,6 +1087,7 @@ export const zh: Words = {
     queries: "GraphQL 请求数",
     runs: "执行次数",
     operations: "操作数",
+    outgoing: "对外调用数",
   },
   workOutcomes: { failed: "失败", other: "拒绝和取消" },
   meanDuration: "平均耗时",

@@ -25,7 +25,7 @@ public record HarmList(List<Entry> findings) {
             String kind,
 
             @JsonPropertyDescription(
-                    "The work that is harmed, and that the chart counts: messages, calls, queries, runs or operations; absent for HTTP requests.")
+                    "The work that is harmed, and that the chart counts: messages, calls, queries, runs, operations or outgoing; absent for HTTP requests.")
             @Nullable String work,
 
             @JsonPropertyDescription("Such as why the write was not undone automatically.") @Nullable String remark,

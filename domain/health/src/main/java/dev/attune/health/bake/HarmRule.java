@@ -80,9 +80,9 @@ public final class HarmRule {
                 each -> each.symptom() != Symptom.NEW_ERROR || errors.isNewSince(each.subject(), reference.step()));
     }
 
-    /** Returns the clearest harm to its work other than requests. */
+    /** Returns the clearest harm to its own work other than requests. */
     public Optional<Found> findOnOtherWork() {
-        return findClearest(each -> !each.isOfRequests(), _ -> true);
+        return findClearest(each -> !each.isOfRequests(), each -> each.kind().isOwn());
     }
 
     private Optional<Found> findClearest(Predicate<Line> lines, Predicate<Harm> counts) {

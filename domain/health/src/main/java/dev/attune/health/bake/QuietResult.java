@@ -1,6 +1,9 @@
 package dev.attune.health.bake;
 
+import dev.attune.health.compare.Comparison;
 import dev.attune.health.compare.Harm;
+import dev.attune.health.compare.Observed;
+import dev.attune.health.compare.Thresholds;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
@@ -26,6 +29,7 @@ final class QuietResult {
     private final Period end;
     private final List<String> otherTimers;
     private final OtherWorkSummary otherWork;
+    private final String stoppedCalls;
     private final boolean hasLog;
     private final boolean isReporting;
 
@@ -37,6 +41,9 @@ final class QuietResult {
         this.end = Period.sumNewest(steps, HarmRule.LASTING_STEPS);
         this.otherTimers = log.listOtherTimers();
         this.otherWork = new OtherWorkSummary(reference, after);
+        this.stoppedCalls = Comparison.findClearest(Observed.of(List.of(end)), reference, Thresholds.STOPPED_CALLS)
+                .map(each -> "; " + each.describe())
+                .orElse("");
         this.hasLog = log.hasLog();
         this.isReporting = log.isReporting();
     }
@@ -59,6 +66,7 @@ final class QuietResult {
                 .orElseGet(() -> new BakeVerdict(
                         BakeVerdict.Result.NO_HARM_SEEN,
                         String.join("; ", evidence)
+                                + stoppedCalls
                                 + (!reference.longHistory()
                                         ? "; too little history to check silence and new errors"
                                         : hasLog ? "" : NO_LOG)));

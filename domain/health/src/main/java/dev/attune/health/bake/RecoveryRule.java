@@ -32,7 +32,8 @@ final class RecoveryRule {
             return steps.size() >= STEPS_MIN
                     && Period.sumNewest(steps, STEPS_MIN).measureUnready() < HarmRule.UNREADY_SHARE;
         if (harm.instances().isEmpty())
-            return isWell(harm, steps, each -> each.select(harm.kind()).get(harm.subject()));
+            return isWell(harm, steps, each -> each.select(harm.kind()).get(harm.subject()))
+                    || isNoLongerCalled(harm, steps);
         return harm.instances().stream()
                 .allMatch(name -> hasLeft(name, steps)
                         || isWell(
@@ -79,7 +80,7 @@ final class RecoveryRule {
         PackedTable<Work> instances =
                 Period.sumNewest(steps, STEPS_MIN).select(harm.kind()).instances();
         return switch (harm.symptom()) {
-            case DIES, NEW_ERROR -> false;
+            case DIES, NEW_ERROR, MULTIPLIES -> false;
             case SILENT -> true;
             case UNREADY -> harm.after() > 1;
             case FAILS, REJECTS, ABANDONED, REDIRECTS, SLOWS ->
@@ -89,6 +90,15 @@ final class RecoveryRule {
                                 .count()
                         > 1;
         };
+    }
+
+    /** Calls to a wrong address never succeed. They end with the value. */
+    private static boolean isNoLongerCalled(Harm harm, List<Period> steps) {
+        Period now = Period.sumNewest(steps, HarmRule.LASTING_STEPS);
+        return !harm.kind().isOwn()
+                && now.steps() == HarmRule.LASTING_STEPS
+                && now.isHeard()
+                && now.select(harm.kind()).get(harm.subject()).all() == 0;
     }
 
     private static boolean hasLeft(String instance, List<Period> steps) {
@@ -115,7 +125,7 @@ final class RecoveryRule {
             case ABANDONED -> serves && symptom.measureShare(now) < harm.before() + SHARE_MARGIN / 2;
             case REJECTS, REDIRECTS -> serves && symptom.measureShare(now) < harm.before() + SHARE_MARGIN;
             case SLOWS -> now.meanSeconds() < Math.max(SLOWER_FACTOR * harm.before(), harm.before() + SLOWER_SECONDS);
-            case DIES, UNREADY, SILENT, NEW_ERROR -> 2 * (now.errors() + now.abandoned()) < now.all();
+            case DIES, UNREADY, SILENT, NEW_ERROR, MULTIPLIES -> 2 * (now.errors() + now.abandoned()) < now.all();
         };
     }
 }

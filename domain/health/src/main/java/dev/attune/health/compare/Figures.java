@@ -5,6 +5,7 @@ import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.Work;
 import dev.attune.health.work.WorkKind;
+import dev.attune.health.work.WorkOutcome;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -112,7 +113,15 @@ public final class Figures {
     }
 
     Work readUsual(String operation) {
-        return (isLastingOtherWork() && !known.covers(operation) ? sumOthers() : usual()).get(operation);
+        Work work = (isLastingOtherWork() && !known.covers(operation) ? sumOthers() : usual()).get(operation);
+        // A wrong address is a new callee, which is compared with those that it may have replaced, or else with
+        // success.
+        boolean isNewCallee =
+                !kind.isOwn() && work.all() == 0 && known.usual().get(operation).all() == 0;
+        if (!isNewCallee) return work;
+        return usual().total().all() > 0
+                ? usual().total()
+                : Work.of(WorkOutcome.DONE, get(operation).all(), 0);
     }
 
     /** Returns the second reference. What it shows already is no harm: the write may be an attempt to end an incident. */
@@ -127,7 +136,7 @@ public final class Figures {
     /** Returns whether the proof needs no earlier successes, or has them. */
     boolean isComparable(String operation) {
         return proof() != Proof.LASTING
-                || known.covers(operation)
+                || known.covers(kind.isOwn() ? operation : Period.ALL)
                 || sumOthers().get(operation).done() >= SUCCESSES_KNOWN_MIN;
     }
 

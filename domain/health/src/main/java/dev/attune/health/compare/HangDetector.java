@@ -26,7 +26,9 @@ record HangDetector(double remaining, Sign sign) implements Detector {
         /** The work in progress does not rule it out. */
         NOT_IDLE,
         /** There was work in each minute of the last hour, and until the write. */
-        STEADY
+        STEADY,
+        /** Nothing does, but the work went on until the write. */
+        NONE
     }
 
     @Override
@@ -52,6 +54,14 @@ record HangDetector(double remaining, Sign sign) implements Detector {
                         || all.readUsual(operation).done()
                                 >= MAIN_ROUTE_SHARE * all.usual().total().all()
                         || operation.equals(Period.ALL);
+            case NONE ->
+                past.latest().get(operation).all() > 0
+                        && (!all.isBeside()
+                                || past.usual()
+                                                .limitTo(all.observed.instances())
+                                                .total()
+                                                .all()
+                                        > 0);
             case STEADY ->
                 past.latest().get(operation).all() > 0
                         && (all.kind == WorkKind.REQUESTS
@@ -92,7 +102,7 @@ record HangDetector(double remaining, Sign sign) implements Detector {
         return switch (sign) {
             case STUCK -> progress == WorkProgress.STUCK;
             case NOT_IDLE -> progress != WorkProgress.IDLE;
-            case STEADY ->
+            case STEADY, NONE ->
                 part.kind == WorkKind.REQUESTS
                         || (part.knowsOperations() && !part.sum().incomplete());
         };

@@ -73,7 +73,7 @@ public record Harm(
         return switch (symptom) {
             case FAILS, ABANDONED, SILENT, SLOWS -> instances.isEmpty() && !mayBeHarmless();
             case DIES, UNREADY, REJECTS, REDIRECTS -> sure;
-            case NEW_ERROR -> false;
+            case NEW_ERROR, MULTIPLIES -> false;
         };
     }
 
@@ -82,9 +82,9 @@ public record Harm(
         return symptom == Symptom.SILENT && kind != WorkKind.REQUESTS;
     }
 
-    /** Returns whether an empty queue or a poison message would look the same. */
+    /** Returns whether an empty queue, a poison message or the outage of another service would look the same. */
     public boolean mayBeHarmless() {
-        return mayBeIdleness() || mayBeRetries;
+        return mayBeIdleness() || mayBeRetries || !kind.isOwn();
     }
 
     Harm markRetries() {
@@ -97,8 +97,9 @@ public record Harm(
 
     /** Returns the harm in words, with its figures. It quotes no log line, because that may contain a value. */
     public String describe() {
-        String figures =
-                kind == WorkKind.REQUESTS || symptom == Symptom.SLOWS ? describeRequests() : describeOtherWork();
+        String figures = kind == WorkKind.REQUESTS || symptom == Symptom.SLOWS || symptom == Symptom.MULTIPLIES
+                ? describeRequests()
+                : describeOtherWork();
         if (mayBeRetries)
             figures = kind == WorkKind.MESSAGES
                     ? figures + ", but this may be one message that is being retried"
@@ -137,6 +138,8 @@ public record Harm(
                                 : "no request to " + subject + " completed, instead of about " + Math.round(before);
             case SLOWS ->
                 requests + " took " + formatDuration(after) + " on average (before: " + formatDuration(before) + ")";
+            case MULTIPLIES ->
+                "there were " + requests + ", instead of about " + Math.round(before) + " for the same work";
             case NEW_ERROR -> "the log has " + count + " lines of a new error, template " + subject;
         };
     }

@@ -13,6 +13,8 @@ public record Scope(Predicate<WorkKind> kinds, boolean hasTotal, boolean hasOper
     static final Scope RUNS = OTHER_WORK.where(each -> each == WorkKind.RUNS);
     static final Scope CALLS = OTHER_WORK.where(WorkKind::isAwaited);
 
+    static final Scope CALLEES = new Scope(each -> each == WorkKind.OUTGOING, false, true);
+
     Scope where(Predicate<WorkKind> condition) {
         return new Scope(kinds.and(condition), hasTotal, hasOperations);
     }

@@ -19,6 +19,7 @@ record ShareDetector(Symptom symptom, double rise, double kept, int eventsMin) i
     /** By this share, the load of an instance can differ from the expected one for no reason. */
     static final double LOAD_ERROR = 0.2;
 
+    private static final double CALLEE_FACTOR = 4;
     private static final int EARLIER_WORK_MIN = 5;
     private static final double CHANCE_MAX = 0.01;
 
@@ -54,6 +55,8 @@ record ShareDetector(Symptom symptom, double rise, double kept, int eventsMin) i
         double worst = measureWorst(part, operation);
         double limit = worst + rise;
         if (part.proof() == Proof.EXACT) limit += worst;
+        // A struggling service fails its callers unevenly, and their circuit breakers open at different times.
+        if (!part.kind.isOwn() && part.isBeside() && symptom == Symptom.FAILS) limit += (CALLEE_FACTOR - 1) * worst;
         if (part.proof() == Proof.SUSPECTED && failsAlone(part, operation)) limit -= rise / 2;
         // Work that usually fails often can lose most of its successes too.
         if (part.isLastingOtherWork() && kept < ANY)

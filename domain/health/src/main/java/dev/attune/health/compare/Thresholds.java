@@ -1,5 +1,6 @@
 package dev.attune.health.compare;
 
+import static dev.attune.health.compare.Scope.CALLEES;
 import static dev.attune.health.compare.Scope.CALLS;
 import static dev.attune.health.compare.Scope.OTHER_WORK;
 import static dev.attune.health.compare.Scope.REQUESTS;
@@ -80,7 +81,9 @@ public record Thresholds(Proof proof, List<Line> lines, boolean isSure, boolean 
             new Line(RETRIED, share(FAILS, INCIDENT_RISE, ANY), 12, 10 * Retries.ATTEMPTS),
             new Line(CALLS.operations(), new SlownessDetector(3, 0.05), 12, 20),
             new Line(OTHER_WORK.operations(), new HangDetector(0, Sign.STEADY), 12, 50),
-            new Line(ROUTES, new NewErrorDetector(), 12, 10));
+            new Line(ROUTES, new NewErrorDetector(), 12, 10),
+            new Line(CALLEES, share(FAILS, 0.25, ANY), 12, 20),
+            new Line(CALLEES, share(REJECTS, 0.5, ANY), 12, 20));
 
     /** The last moments are worse than usual. The 4xx responses and redirects of one route are no incident, nor is a part of other work. */
     public static final Thresholds INCIDENT = REPORTED.only(each -> each.isOfRequests()
@@ -132,6 +135,17 @@ public record Thresholds(Proof proof, List<Line> lines, boolean isSure, boolean 
             new Line(RETRIED, share(FAILS, 0.05, ANY), 12, 10 * Retries.ATTEMPTS),
             new Line(RETRIED, share(FAILS, 0.15, ANY), 12, 2 * Retries.ATTEMPTS),
             new Line(CALLS.operations(), new SlownessDetector(3, 0.05), 12, 20));
+
+    /** The canaries' calls to another service are worse than those of the other instances. */
+    public static final Thresholds CANARY_CALLS = row(
+            Proof.PROVEN,
+            new Line(CALLEES, share(FAILS, 0.1, ANY), 6, 0),
+            new Line(CALLEES, share(REJECTS, 0.5, ANY), 6, 0),
+            new Line(CALLEES, new VolumeDetector(2.5), 12, 0));
+
+    /** The calls to another service have stopped. That is no harm, because caches and switches stop them on purpose. */
+    public static final Thresholds STOPPED_CALLS =
+            row(Proof.PLAIN, new Line(CALLEES, new HangDetector(0, Sign.NONE), 0, 20));
 
     /** The canaries' requests are worse than those of the other instances. Bursts of 5xx responses are common, so those must last longest. */
     public static final Thresholds CANARY = row(

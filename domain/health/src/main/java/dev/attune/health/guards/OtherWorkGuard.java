@@ -5,6 +5,7 @@ import dev.attune.health.compare.Comparison;
 import dev.attune.health.compare.Found;
 import dev.attune.health.compare.Harm;
 import dev.attune.health.compare.Observed;
+import dev.attune.health.compare.Proof;
 import dev.attune.health.compare.Thresholds;
 import dev.attune.health.guards.StageReview.Concern;
 import dev.attune.health.verdict.GuardVerdict;
@@ -46,7 +47,8 @@ public record OtherWorkGuard(List<Result> results, Optional<Harm> sharedHarm, bo
 
     /** Returns whether a result is that of a kind of work, which is open only if there is a sign of harm. */
     public static boolean isOwn(GuardVerdict tile) {
-        return WorkKind.OTHERS.stream().anyMatch(kind -> kind.noun().equals(tile.guard()));
+        return Stream.of(WorkKind.values())
+                .anyMatch(kind -> kind != WorkKind.REQUESTS && kind.noun().equals(tile.guard()));
     }
 
     /** Reads the steps since the canaries got the release. Must be called in each step. */
@@ -62,10 +64,36 @@ public record OtherWorkGuard(List<Result> results, Optional<Harm> sharedHarm, bo
         boolean hasRequests = before.usual().total().all()
                         + Period.total(steps, Period::total).all()
                 > 0;
+        boolean replacesRequests = !hasRequests && (!results.isEmpty() || before.coversAnyKind());
+        List<Period> calls = log.follow(WorkKind.OUTGOING, canaries, changedStep + 1);
+        Observed callers = observe(WorkKind.OUTGOING, canaries, calls, steps);
+        evaluateCalls(callers.withWeight(measureLoad(canaries, steps)), before, Period.total(calls, Period::total))
+                .ifPresent(results::add);
         return new OtherWorkGuard(
                 results,
                 new HarmRule(before, steps).findOnOtherWork().map(Found::harm).filter(each -> !each.mayBeHarmless()),
-                !hasRequests && (!results.isEmpty() || before.coversAnyKind()));
+                replacesRequests);
+    }
+
+    /** Returns the own work of a canary, relative to that of another instance. It is at least 1, because some calls need no work. */
+    private static double measureLoad(Collection<String> canaries, List<Period> steps) {
+        Period all = Period.sum(steps);
+        Period own = all.limitTo(canaries);
+        double others = (all.sumKinds().all() - own.sumKinds().all()) / (all.exposure() - own.exposure());
+        double load = own.sumKinds().all() / own.exposure() / others;
+        return load > 1 ? load : 1;
+    }
+
+    /** Returns no result without outgoing calls. They never show that a canary works. */
+    private static Optional<Result> evaluateCalls(Observed observed, Reference before, Work work) {
+        Optional<Harm> harm = Comparison.findClearest(observed, before, Thresholds.CANARY_CALLS);
+        Optional<Harm> sign =
+                harm.or(() -> Comparison.findClearest(observed, before, Thresholds.CANARY_CALLS.with(Proof.SUSPECTED)));
+        Optional<Harm> stop =
+                Comparison.findClearest(observed.takeNewest(TrafficLog.MINUTE_STEPS), before, Thresholds.STOPPED_CALLS);
+        if (work.all() == 0 && stop.isEmpty()) return Optional.empty();
+        String figures = stop.map(Harm::describe).orElse(describe(WorkKind.OUTGOING, work));
+        return Optional.of(toResult(WorkKind.OUTGOING, harm, sign, figures, observed, false));
     }
 
     private static Observed observe(WorkKind kind, Collection<String> canaries, List<Period> own, List<Period> all) {
@@ -80,7 +108,7 @@ public record OtherWorkGuard(List<Result> results, Optional<Harm> sharedHarm, bo
     }
 
     private static Result evaluate(WorkKind kind, Observed observed, Reference before, Work work) {
-        int steps = observed.steps().size();
+
         // A poison message must not hide other harm.
         Optional<Harm> harm = Stream.of(Thresholds.SURE, Thresholds.CANARY_WORK)
                 .flatMap(each -> Comparison.findClearest(observed, before, each).stream())
@@ -94,14 +122,30 @@ public record OtherWorkGuard(List<Result> results, Optional<Harm> sharedHarm, bo
                                 .map(Found::harm)
                                 .filter(each -> each.symptom() == Symptom.FAILS && each.after() == 1)
                                 .findFirst());
+        return toResult(kind, harm, sign, describe(kind, work), observed, work.done() >= SUCCESSES_MIN);
+    }
+
+    private static String describe(WorkKind kind, Work work) {
+        return Math.round(work.done()) + " of " + Math.round(work.all()) + " " + kind.noun() + " succeeded";
+    }
+
+    /** @param figures the reason without a sign of harm */
+    private static Result toResult(
+            WorkKind kind,
+            Optional<Harm> harm,
+            Optional<Harm> sign,
+            String figures,
+            Observed observed,
+            boolean sawSuccess) {
+        int steps = observed.steps().size();
         Verdict verdict = harm.isPresent() ? Verdict.REGRESSION : sign.isPresent() ? Verdict.INCONCLUSIVE : Verdict.OK;
         String reason = sign.map(each -> each.describe()
                         + (harm.isPresent() || each.mayBeRetries() ? "" : ", but this is not certain yet"))
-                .orElse(Math.round(work.done()) + " of " + Math.round(work.all()) + " " + kind.noun() + " succeeded");
+                .orElse(figures);
         return new Result(
                 new GuardVerdict(kind.noun(), verdict, Double.NaN, Double.NaN, Double.NaN, Double.NaN, steps, reason),
                 sign.map(Harm::symptom),
-                work.done() >= SUCCESSES_MIN);
+                sawSuccess);
     }
 
     /** Returns a review that counts this work as the HTTP guards count requests. */

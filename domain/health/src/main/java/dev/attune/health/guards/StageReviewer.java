@@ -162,7 +162,7 @@ final class StageReviewer {
         if (!finding.proven())
             return new Objection(finding, Verdict.INCONCLUSIVE, Concern.NONE, reason + ", but this is not certain yet");
         return switch (finding.symptom()) {
-            case FAILS, REJECTS, ABANDONED, SLOWS, DIES, UNREADY, NEW_ERROR ->
+            case FAILS, REJECTS, ABANDONED, SLOWS, DIES, UNREADY, NEW_ERROR, MULTIPLIES ->
                 new Objection(finding, Verdict.REGRESSION, Concern.NONE, reason);
             case REDIRECTS -> new Objection(finding, Verdict.INCONCLUSIVE, Concern.DOUBTFUL, reason);
             case SILENT -> new Objection(finding, Verdict.INCONCLUSIVE, Concern.VANISHING, reason);

@@ -103,7 +103,7 @@ final class PeriodComparison {
             case REDIRECTS -> findReplaced(symptom, route, route.equals(Period.ALL) ? HALF / 2 : HALF);
             case SILENT -> findVanished(route);
             case SLOWS -> compareDurations(route, margin);
-            case DIES, UNREADY, NEW_ERROR -> Figures.NONE;
+            case DIES, UNREADY, NEW_ERROR, MULTIPLIES -> Figures.NONE;
         };
         return found.score() > 0 ? found : Figures.NONE;
     }

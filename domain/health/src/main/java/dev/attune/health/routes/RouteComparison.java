@@ -97,7 +97,7 @@ final class RouteComparison {
         return switch (symptom) {
             case FAILS -> FAILING_STEPS_MIN;
             case REJECTS, ABANDONED, REDIRECTS -> PARTS;
-            case SILENT, SLOWS, DIES, UNREADY, NEW_ERROR -> MINUTE_STEPS;
+            case SILENT, SLOWS, DIES, UNREADY, NEW_ERROR, MULTIPLIES -> MINUTE_STEPS;
         };
     }
 }

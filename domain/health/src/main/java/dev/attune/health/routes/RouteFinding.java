@@ -43,7 +43,8 @@ public record RouteFinding(Symptom symptom, String route, Figures figures, boole
             case ABANDONED -> subject + " are abandoned by their clients: " + counts;
             case REDIRECTS -> subject + " are redirected: " + counts;
             case SILENT -> subject + " hang or do not arrive: " + counts;
-            case DIES, UNREADY, NEW_ERROR -> throw new IllegalStateException("no symptom of a route: " + symptom);
+            case DIES, UNREADY, NEW_ERROR, MULTIPLIES ->
+                throw new IllegalStateException("no symptom of a route: " + symptom);
             case SLOWS ->
                 subject + " took " + GroupFigures.format(1_000 * figures.actual, " ms") + " on average in the last "
                         + seconds + " s instead of " + GroupFigures.format(1_000 * figures.expected, " ms");

@@ -85,11 +85,9 @@ public final class Conventions {
             // The starter's timer for Feign, which has none of its own by default, and whose observations can miss
             // timeouts
             outgoing("attune_feign_client", WorkLabels::nameHost, WorkLabels::readHttpCall),
-            // Feign's timer without observations
-            outgoing(
-                    "feign_Feign",
-                    WorkLabels::nameHost,
-                    labels -> labels.containsKey("exception_name") ? FAILED : DONE),
+            // Feign's meters without observations
+            counter("feign_Client_http_response_code", WorkLabels::nameHost, WorkLabels::readHttpCall),
+            outgoing("feign_Client_exception", WorkLabels::nameHost, _ -> FAILED),
             // Micrometer's two interceptors for gRPC
             outgoing("grpc_client", WorkLabels::nameMethod, WorkLabels::readRpcStatus),
             outgoing("grpc_client_processing_duration", WorkLabels::nameMethod, WorkLabels::readRpcStatus),
@@ -98,13 +96,13 @@ public final class Conventions {
             outgoing("spring_rabbit_template", nameBroker("RabbitMQ"), WorkLabels::readSpringResult),
             outgoing("jms_message_publish", nameBroker("JMS"), WorkLabels::readSpringResult),
             // RabbitMQ's client, because its template is not observed by default
-            counter("rabbitmq_published", _ -> "RabbitMQ", DONE),
-            counter("rabbitmq_failed_to_publish", _ -> "RabbitMQ", FAILED),
-            counter("rabbitmq_not_acknowledged_published", _ -> "RabbitMQ", FAILED),
-            counter("rabbitmq_unrouted_published", _ -> "RabbitMQ", FAILED),
+            counter("rabbitmq_published", _ -> "RabbitMQ", _ -> DONE),
+            counter("rabbitmq_failed_to_publish", _ -> "RabbitMQ", _ -> FAILED),
+            counter("rabbitmq_not_acknowledged_published", _ -> "RabbitMQ", _ -> FAILED),
+            counter("rabbitmq_unrouted_published", _ -> "RabbitMQ", _ -> FAILED),
             // Resilience4j, whose timer leaves out the calls that an open breaker refuses
             outgoing("resilience4j_circuitbreaker_calls", WorkLabels::nameBreaker, WorkLabels::readBreakerKind),
-            counter("resilience4j_circuitbreaker_not_permitted_calls", WorkLabels::nameBreaker, UNAVAILABLE),
+            counter("resilience4j_circuitbreaker_not_permitted_calls", WorkLabels::nameBreaker, _ -> UNAVAILABLE),
             // OpenTelemetry, each with its older name
             outgoing("http_client_request_duration", WorkLabels::nameHost, WorkLabels::readHttpCall),
             outgoing("http_client_duration", WorkLabels::nameHost, WorkLabels::readHttpCall),
@@ -142,8 +140,11 @@ public final class Conventions {
         return timer(WorkKind.OUTGOING, name, callee, outcome);
     }
 
-    private static WorkTimer counter(String name, Function<Map<String, String>, String> callee, WorkOutcome outcome) {
-        return new WorkTimer(WorkKind.OUTGOING, List.of(name + WorkTimer.TOTAL), callee, _ -> outcome);
+    private static WorkTimer counter(
+            String name,
+            Function<Map<String, String>, String> callee,
+            Function<Map<String, String>, WorkOutcome> outcome) {
+        return new WorkTimer(WorkKind.OUTGOING, List.of(name + WorkTimer.TOTAL), callee, outcome);
     }
 
     /** Returns the unit that the name of a timer says. */

@@ -92,8 +92,8 @@ final class WorkLabels {
 
     /** A call has failed if it has no status, as after a timeout, or if its response could not be read. */
     static WorkOutcome readHttpCall(Map<String, String> labels) {
-        WorkOutcome outcome =
-                WorkOutcome.ofHttpStatus(find(labels, "status", "http_response_status_code", "http_status_code"));
+        WorkOutcome outcome = WorkOutcome.ofHttpStatus(
+                find(labels, "status", "http_response_status_code", "http_status_code", "http_status"));
         String error = find(labels, "error", "error_type");
         boolean isUnread = outcome == WorkOutcome.DONE && !error.isEmpty() && !error.equals("none");
         return outcome == WorkOutcome.UNKNOWN || isUnread ? WorkOutcome.FAILED : outcome;

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param symptom replaces {@code kind} in the records of earlier versions; otherwise null
  * @param work null for requests
  * @param mayBeRetries null for false
+ * @param outgoing null for false. The last release reads such harm as calls that may be retries, which it does not undo either
  */
 record StoredHarm(
         Symptom kind,
@@ -24,9 +25,11 @@ record StoredHarm(
         long count,
         boolean sure,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WorkKind work,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean mayBeRetries) {
-
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean mayBeRetries,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean outgoing) {
     static StoredHarm of(Harm harm) {
+        boolean isOutgoing = harm.kind() == WorkKind.OUTGOING;
+        WorkKind work = isOutgoing ? WorkKind.CALLS : harm.kind();
         return new StoredHarm(
                 harm.symptom(),
                 null,
@@ -36,11 +39,13 @@ record StoredHarm(
                 harm.after(),
                 harm.count(),
                 harm.sure(),
-                harm.kind() == WorkKind.REQUESTS ? null : harm.kind(),
-                harm.mayBeRetries() ? Boolean.TRUE : null);
+                work == WorkKind.REQUESTS ? null : work,
+                harm.mayBeRetries() || isOutgoing ? Boolean.TRUE : null,
+                isOutgoing ? Boolean.TRUE : null);
     }
 
     Harm toHarm() {
+        boolean isOutgoing = Boolean.TRUE.equals(outgoing);
         return new Harm(
                 symptom == null ? kind : symptom,
                 subject,
@@ -49,7 +54,7 @@ record StoredHarm(
                 after,
                 count,
                 sure,
-                work == null ? WorkKind.REQUESTS : work,
-                Boolean.TRUE.equals(mayBeRetries));
+                isOutgoing ? WorkKind.OUTGOING : work == null ? WorkKind.REQUESTS : work,
+                !isOutgoing && Boolean.TRUE.equals(mayBeRetries));
     }
 }

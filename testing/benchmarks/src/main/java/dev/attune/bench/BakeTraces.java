@@ -119,7 +119,7 @@ public final class BakeTraces implements Callable<Integer> {
 
         /** Evaluates the step that has finished, and returns whether the result is final. */
         boolean check(TrafficLog log) {
-            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
+            bake.check(log, Bake.Deaths.NONE);
             harm = bake.finding().map(Bake.Finding::harm).or(() -> harm);
             isUndone = bake.chooseUndo().write().isPresent();
             // Other harm may still cause an undo. Recovery from a new error would make it new again for the other

@@ -5,24 +5,16 @@ import static dev.attune.health.bake.BakedChange.NEVER;
 import dev.attune.health.bake.BakedChange.Kind;
 import dev.attune.health.compare.Found;
 import dev.attune.health.compare.Harm;
-import dev.attune.health.work.ErrorHistory;
 import dev.attune.health.work.PackedTable;
 import dev.attune.health.work.Period;
-import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
-import dev.attune.health.work.WorkKind;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,16 +28,11 @@ public final class Bake {
     /** A write is watched for at least this long by a new leader, and after its incident has eased. */
     public static final int CONTINUED_STEPS = 18;
 
-    private static final int CHANGES_MAX = 50;
     private static final int LATE_STEPS = 3;
     private static final int DAY_STEPS = 24 * TrafficLog.HOUR_STEPS;
 
-    // In the order in which they began.
-    private final Map<Long, BakedChange> changes = new LinkedHashMap<>();
-    private final Map<Long, BakeVerdict> verdicts = new LinkedHashMap<>();
-    private final ExcusedEffects effects = new ExcusedEffects();
-    private final @Nullable ReferenceSummary stored;
-    private Reference reference;
+    private final RecentChanges changes = new RecentChanges();
+    private final BakeReference past;
     private @Nullable Blame blame;
     private @Nullable Outage outage;
     // The last undo or rollback, until other harm is found.
@@ -55,18 +42,9 @@ public final class Bake {
     private List<Long> inheritedUndos = List.of();
     // Earlier steps are no evidence: they came before the first write, an undo or a recovery.
     private long fromStep = NEVER;
-    // The reference already shows the effect of earlier writes.
-    private long comparableFromStep = Long.MIN_VALUE;
     private long checkedStep;
     // Since when harm has been waiting for more evidence.
     private long waitingStep = NEVER;
-
-    /** What the environment does about harm. */
-    public enum Reaction {
-        REPORT,
-        UNDO,
-        PROTECT
-    }
 
     /**
      * Harm that has not ended.
@@ -96,8 +74,7 @@ public final class Bake {
      * @param stored what an earlier leader knew, for as long as the log is too short; null for nothing
      */
     public Bake(TrafficLog log, long step, @Nullable ReferenceSummary stored) {
-        this.stored = stored;
-        reference = readReference(log, step);
+        past = new BakeReference(log, step, stored);
     }
 
     /**
@@ -107,14 +84,9 @@ public final class Bake {
      */
     public static Bake resume(TrafficLog log, ReferenceSummary stored, List<Long> pastUndos) {
         Bake bake = new Bake(log, log.step(), stored);
-        bake.reference = stored.toReference(bake.reference.stepSeconds());
+        bake.past.reference = stored.toReference(bake.past.reference.stepSeconds());
         bake.inheritedUndos = List.copyOf(pastUndos);
         return bake;
-    }
-
-    private Reference readReference(TrafficLog log, long step) {
-        Reference own = log.readReference(step);
-        return own.isTooShort() && stored != null && stored.isCurrent(step) ? stored.complete(own) : own;
     }
 
     /** Continues with the finding of an earlier leader. */
@@ -147,73 +119,48 @@ public final class Bake {
     /** Starts the time of a write of which more is known. */
     public void takeEffect(TrafficLog log, long write, long step, int steps, boolean isUndo, WriteFacts facts) {
         boolean isPast = inheritedUndos.contains(write);
-        boolean undoes = isPast || (isUndo && (blame != null || !changes.isEmpty()));
-        boolean wasKnown = changes.containsKey(write);
-        BakedChange change = undoes ? add(write) : admit(log, write, step, facts);
+        boolean undoes =
+                isPast || (isUndo && (blame != null || !changes.values().isEmpty()));
+        boolean wasKnown = changes.contains(write);
+        BakedChange change = undoes ? changes.add(write) : admit(log, write, step, facts);
         change.enter(undoes ? Kind.UNDO : Kind.RELEASED, step, step + steps);
-        change.verdictStep = step + steps;
-        verdicts.put(write, new BakeVerdict(BakeVerdict.Result.BAKING, ""));
+        changes.awaitVerdict(change, step + steps);
         if (undoes && !isPast) noteUndo(step, false);
         else fromStep = Math.min(fromStep, step + 1);
         if (outage == null || !change.isHidden) return;
-        outage.noteWrite(step, reference);
+        outage.noteWrite(step, past.reference);
         if (wasKnown && !change.mayHaveRepaired() && outage.hasEndedBefore(log, step))
             reveal(step, each -> each.equals(change));
     }
 
     /** Only the first look at the traffic counts, because the write itself can start an incident. */
     private BakedChange admit(TrafficLog log, long write, long step, WriteFacts facts) {
-        boolean isNew = !changes.containsKey(write);
+        boolean isNew = !changes.contains(write);
         Harm incident = isNew ? IncidentRule.findBefore(log, step).orElse(null) : null;
-
         boolean isRepair = incident != null || (isNew && facts.isRepair());
         // The reference of a repair shows the incident, which would hide the harm of the next write.
-        if (outage != null && isNew && !isRepair && blame == null && step > reference.step()) {
+        if (outage != null && isNew && !isRepair && blame == null && step > past.reference.step()) {
             endOutage();
-            replaceReference(log, step);
+            past.replace(log, step);
         }
-        if (blame == null) refreshReference(log, step);
+        if (blame == null) past.refresh(log, step, fromStep != NEVER || changes.has(BakedChange::isOpen));
         if (isRepair && outage == null) outage = new Outage(incident, log, step);
-        BakedChange change = add(write);
+        BakedChange change = changes.add(write);
         change.facts = facts;
         change.isRepair |= isRepair;
         change.isHidden |= isRepair;
         return change;
     }
 
-    /**
-     * A long rollout, or one write after another, must not keep a reference for ever, or one without history. Other work may have begun later than
-     * the requests. And a poison message that has arrived since the last write's time ended is already being retried.
-     */
-    private void refreshReference(TrafficLog log, long step) {
-        if (step <= reference.step()) return;
-        if (reference.isTooShort()) comparableFromStep = step;
-        if (reference.isTooShort() || !reference.knowsLatest() || step - reference.step() > TrafficLog.HOUR_STEPS) {
-            replaceReference(log, step);
-            return;
-        }
-        boolean isWatching = fromStep != NEVER || has(BakedChange::isOpen);
-        Reference fresh = log.readReference(step);
-        for (WorkKind kind : WorkKind.OTHERS) {
-            boolean isOutdated = !reference.select(kind).covers(Period.ALL) || (kind.isRetried() && !isWatching);
-            if (isOutdated && fresh.select(kind).covers(Period.ALL)) reference = reference.withKindOf(fresh, kind);
-        }
-    }
-
-    private void replaceReference(TrafficLog log, long step) {
-        reference = readReference(log, step);
-        effects.forget();
-    }
-
     /** Notes the step of a tuning policy. It gets no verdict, but it can be a suspect. */
     public void noteTuningStep(long number, long step) {
-        add(number).enter(Kind.TUNING_STEP, step, step + CONTINUED_STEPS);
+        changes.add(number).enter(Kind.TUNING_STEP, step, step + CONTINUED_STEPS);
         fromStep = Math.min(fromStep, step + 1);
     }
 
     /** Notes that a write in progress was rolled back. It gets a verdict only if the application does not recover. */
     public void rollBack(long write, long step, int steps) {
-        BakedChange change = add(write);
+        BakedChange change = changes.add(write);
         boolean wasOnCanary = change.kind == Kind.ON_CANARY;
         change.enter(Kind.UNDO, step, step + steps);
         change.isHidden = false;
@@ -223,23 +170,18 @@ public final class Bake {
 
     /** Forgets a write that no instance has used. */
     public void refuse(long write) {
-        changes.remove(write);
+        changes.values().removeIf(each -> each.number == write);
     }
 
     /** Ends the time of a write that has been undone. It is no suspect for later harm. */
     public void withdraw(long write) {
         if (blame != null) blame.withdraw(write);
-        drop(write, "it was undone before its bake time ended");
-    }
-
-    private void drop(long number, String reason) {
-        BakedChange change = changes.remove(number);
-        if (change != null && change.verdictStep != NEVER) verdicts.put(number, BakeVerdict.notJudged(reason));
+        changes.drop(write, "it was undone before its bake time ended");
     }
 
     /** Notes that the finding's tuning steps were taken back. If the harm lasts, the writes before it become the suspects. */
     public void takeStepsBack(long step) {
-        list(each -> each.kind == Kind.TUNING_STEP).forEach(this::withdraw);
+        changes.list(each -> each.kind == Kind.TUNING_STEP).forEach(this::withdraw);
         noteUndo(step, false);
     }
 
@@ -250,7 +192,7 @@ public final class Bake {
 
     private boolean blameNext(Blame open, Harm harm) {
         if (!open.moveOn(harm)) return false;
-        open.finding().suspects.forEach(each -> markWorse(each, harm.describe()));
+        changes.markWorse(open.finding().suspects, harm.describe());
         undo = null;
         return true;
     }
@@ -261,47 +203,25 @@ public final class Bake {
         if (blame != null) blame.update(blame.finding().harm, false);
     }
 
-    private BakedChange add(long number) {
-        if (changes.size() == CHANGES_MAX && !changes.containsKey(number))
-            changes.values().stream()
-                    .min(Comparator.comparing(each -> each.kind != Kind.TUNING_STEP))
-                    .ifPresent(oldest -> drop(oldest.number, "too many writes followed it"));
-        return changes.computeIfAbsent(number, BakedChange::new);
-    }
-
-    private boolean has(Predicate<BakedChange> condition) {
-        return changes.values().stream().anyMatch(condition);
-    }
-
-    private List<Long> list(Predicate<BakedChange> condition) {
-        return changes.values().stream()
-                .filter(condition)
-                .map(each -> each.number)
-                .toList();
-    }
-
     /** Returns whether a step has finished since the last {@link #check}. */
     public boolean isDue(long step) {
         return step > checkedStep;
     }
 
     /** Evaluates the steps that have finished. */
-    public void check(TrafficLog log, Deaths deaths, Reaction reaction) {
+    public void check(TrafficLog log, Deaths deaths) {
         long now = log.step();
         checkedStep = now;
         if (now - TrafficLog.MINUTE_STEPS > waitingStep) waitingStep = NEVER;
-        changes.values().forEach(each -> each.observe(log, reference));
+        changes.values().forEach(each -> each.observe(log, past.reference));
         if (outage != null) follow(outage, log);
         List<Period> steps = log.readSince(fromStep);
         if (blame != null) follow(blame, log, steps, deaths);
         else if (isBaking(now)) findHarm(log, steps, deaths).ifPresent(found -> report(found, now, steps));
-        if (blame != null) log.ignoreSince(reference.step());
+        if (blame != null) log.ignoreSince(past.reference.step());
 
-        for (BakedChange each : changes.values()) {
-            if (now <= each.verdictStep) continue;
-            verdicts.put(each.number, decideResult(each, log));
-            each.verdictStep = NEVER;
-        }
+        for (BakedChange each : changes.values())
+            if (now > each.verdictStep) changes.decide(each.number, decideResult(each, log));
         // Harm that began in the time of a write takes up to two minutes to confirm.
         changes.values()
                 .removeIf(each ->
@@ -316,7 +236,7 @@ public final class Bake {
     private void follow(Outage open, TrafficLog log) {
         long now = log.step();
         for (BakedChange each : changes.values()) if (each.isRepair) IncidentRule.acceptRepair(log, each.step);
-        switch (open.follow(log, reference)) {
+        switch (open.follow(log, past.reference)) {
             case ENDS -> {
                 reveal(now, each -> each.isHidden);
                 endOutage();
@@ -326,7 +246,7 @@ public final class Bake {
                 Predicate<BakedChange> mayHaveHarmed = each -> each.isHidden
                         && each.mayHaveRepaired()
                         && (each.facts.test() == WriteFacts.Test.NOT_JUDGED || open.leavesOneRoute(log));
-                if (has(mayHaveHarmed)) reveal(now, mayHaveHarmed);
+                if (changes.has(mayHaveHarmed)) reveal(now, mayHaveHarmed);
                 else if (open.isExpired(now)) endOutage();
             }
         }
@@ -335,7 +255,7 @@ public final class Bake {
     private void reveal(long now, Predicate<BakedChange> selected) {
         for (BakedChange each : changes.values())
             if (each.kind == Kind.RELEASED && selected.test(each)) each.reveal(now);
-        reference = reference.withoutIncident();
+        past.reference = past.reference.withoutIncident();
         if (blame == null) fromStep = now;
     }
 
@@ -344,12 +264,8 @@ public final class Bake {
         changes.values().forEach(each -> each.isHidden = false);
     }
 
-    /** A tuning step counts only beside a write in progress, which would otherwise be rolled back for the step's harm. */
     private boolean isBaking(long now) {
-        boolean hasOpenWrite = has(BakedChange::isOpen);
-        return waitingStep != NEVER
-                || has(each ->
-                        !each.isOpen() && !each.hasEnded(now - 1) && (hasOpenWrite || each.kind != Kind.TUNING_STEP));
+        return waitingStep != NEVER || changes.isBaking(now);
     }
 
     /** Returns the harm to report. */
@@ -361,24 +277,23 @@ public final class Bake {
         long last = log.step() - 1;
         if (deaths.harm != null)
             return Optional.of(Sighting.of(deaths.harm, last).naming(deaths.write));
-        HarmRule rule = new HarmRule(reference, steps);
+        HarmRule rule = new HarmRule(past.reference, steps);
         Optional<Sighting> ofAll = apply(rule, log, steps)
                 .map(found -> Sighting.of(found, last))
-                .map(found -> effects.examine(found, Suspects.listExcuses(changes.values(), found), rule, log));
+                .map(found -> past.effects.examine(found, changes.listExcuses(found), rule, log));
         return findRelapse(log)
                 .map(relapse -> ofAll.map(each -> each.naming(relapse.write())).orElse(relapse))
                 .or(() -> ofAll);
     }
 
     private Optional<Sighting> findRelapse(TrafficLog log) {
-        if (has(each -> each.kind == Kind.ON_CANARY)) return Optional.empty();
+        if (changes.has(each -> each.kind == Kind.ON_CANARY)) return Optional.empty();
         return changes.values().stream()
                 .filter(each -> each.kind == Kind.RELEASED)
                 .flatMap(each ->
-                        Relapse.find(each, reference, log, log.readSince(Math.max(fromStep, each.step + 1))).stream())
-                .filter(found -> Suspects.rank(changes.values(), found).stream()
-                        .limit(1)
-                        .anyMatch(each -> each.number == found.write()))
+                        Relapse.find(each, past.reference, log, log.readSince(Math.max(fromStep, each.step + 1)))
+                                .stream())
+                .filter(found -> changes.rank(found).stream().limit(1).anyMatch(each -> each.number == found.write()))
                 .findFirst();
     }
 
@@ -386,7 +301,7 @@ public final class Bake {
         UndoCheck last = undo;
         boolean isOverdue = last != null && last.isOverdue(log.step());
         // An intended effect shows on some instances before the others.
-        HarmRule ofInstances = hasIntendedWrite() ? rule.beyond(WriteExcuse.INTENDED) : rule;
+        HarmRule ofInstances = changes.hasIntendedWrite() ? rule.beyond(WriteExcuse.INTENDED) : rule;
         Optional<Found> remaining = isOverdue ? ofInstances.findOnInstances() : Optional.empty();
         return remaining
                 .filter(each -> isLimited(each.harm(), steps) && mayOutlastUndo(each, log))
@@ -399,15 +314,15 @@ public final class Bake {
     private boolean mayOutlastUndo(Found found, TrafficLog log) {
         return blame != null
                 || undo == null
-                || !hasWriteSince(undo)
+                || !changes.hasWriteSince(undo.step)
                 || Sighting.of(found, log.step() - 1).onsetStep() <= undo.step + TrafficLog.MINUTE_STEPS;
     }
 
     /** The stage of a protected write judges its own canaries. Their harm says nothing about the writes before it. */
     private boolean isLeftToStage(Harm harm, List<Period> steps) {
         return blame == null
-                && has(each -> each.kind == Kind.ON_CANARY)
-                && HarmSpread.movesAlone(harm, steps, reference);
+                && changes.has(each -> each.kind == Kind.ON_CANARY)
+                && HarmSpread.movesAlone(harm, steps, past.reference);
     }
 
     /** Returns whether other instances serve requests. If none does, the application is harmed, and not some of its instances. */
@@ -418,20 +333,14 @@ public final class Bake {
                         !harm.instances().contains(each) && all.get(each).done() > 0);
     }
 
-    private boolean hasIntendedWrite() {
-        return has(each -> each.facts.excuse().isIntended());
-    }
-
-    private boolean hasWriteSince(UndoCheck last) {
-        return has(each -> each.isWrite() && each.sinceStep() >= last.step);
-    }
-
     /** The rollback of a canary was never meant to repair what a released write does to all instances. */
     private boolean hasCauseBesideUndo(UndoCheck last, Harm harm, List<Period> steps) {
-        return hasWriteSince(last)
+        return changes.hasWriteSince(last.step)
                 || (last.isOfCanary
-                        && has(each -> each.kind == Kind.RELEASED && each.verdictStep != NEVER)
-                        && RecoveryRule.isWidespread(harm, steps));
+                        && changes.has(each -> each.kind == Kind.RELEASED && each.verdictStep != NEVER)
+                        && harm.isUndoable()
+                        && !HarmSpread.isConfined(
+                                harm, Period.sumNewest(steps, TrafficLog.MINUTE_STEPS), past.reference.usual()));
     }
 
     /**
@@ -441,7 +350,7 @@ public final class Bake {
     private boolean awaitsEvidence(Sighting found, List<BakedChange> ranked, long now) {
         waitingStep = Math.min(waitingStep, now);
         long onset = found.onsetStep();
-        boolean hasNewer = has(each -> each.isWrite()
+        boolean hasNewer = changes.has(each -> each.isWrite()
                 && each.kind != Kind.ON_CANARY
                 && each.trend == null
                 && each.step > Math.max(onset, now - TrafficLog.MINUTE_STEPS));
@@ -454,11 +363,11 @@ public final class Bake {
     }
 
     private void report(Sighting found, long now, List<Period> steps) {
-        List<BakedChange> ranked = Suspects.rank(changes.values(), found);
+        List<BakedChange> ranked = changes.rank(found);
         if (awaitsEvidence(found, ranked, now)) return;
         waitingStep = NEVER;
         Harm harm = found.harm();
-        UndoRule rule = UndoRule.of(found, reference, steps);
+        UndoRule rule = UndoRule.of(found, past.reference, steps);
         // An application can recover while one of its many instances does not. And a value that only a canary had is
         // taken back during any outage, and says nothing about the other instances.
         boolean followsUndo = undo != null
@@ -470,15 +379,10 @@ public final class Bake {
         if (blame == null && ranked.isEmpty() && !followsUndo) return;
         if (blame == null) blame = new Blame(new Finding(harm, List.of(), now, false), rule);
         else clearIfInVain(blame, false);
-        boolean mayBeIntended = WriteExcuse.INTENDED.mayCover(harm)
-                && new HarmRule(reference, steps)
-                        .beyond(WriteExcuse.INTENDED)
-                        .find(new ErrorHistory())
-                        .isEmpty();
-        blame.accuse(ranked, rule, mayBeIntended);
+        blame.accuse(ranked, rule);
         List<Long> accused = blame.listAccused();
         blame.update(harm, followsUndo || (accused.isEmpty() && blame.finding().outlastsUndo));
-        accused.forEach(each -> markWorse(each, harm.describe()));
+        changes.markWorse(accused, harm.describe());
         if (followsUndo) markUndosFailed(harm);
         else if (!accused.isEmpty()) undo = null;
     }
@@ -486,7 +390,7 @@ public final class Bake {
     private void follow(Blame open, TrafficLog log, List<Period> steps, Deaths deaths) {
         long now = log.step();
         Finding finding = open.finding();
-        if (undo != null) undo.observe(finding.harm, log, reference);
+        if (undo != null) undo.observe(finding.harm, log, past.reference);
         // Harm is found after a minute at the earliest. Older steps may be from before it.
         List<Period> sinceHarm = log.readSince(Math.max(fromStep, finding.step - TrafficLog.MINUTE_STEPS));
         boolean recovered = finding.harm.symptom() == Symptom.DIES
@@ -494,12 +398,12 @@ public final class Bake {
                         && deaths.hasInstances
                         && (steps.size() >= TrafficLog.MINUTE_STEPS || !log.isReporting())
                 : RecoveryRule.hasRecovered(finding.harm, sinceHarm, log);
-        recovered = recovered && !RecoveryRule.showsSymptom(reference, steps);
+        recovered = recovered && !RecoveryRule.showsSymptom(past.reference, steps);
         if (recovered || isExpired(finding.harm, now - finding.step) || isNowIntended(log, steps, deaths)) {
             end(open, log, recovered);
         } else if (undo != null && undo.isOverdue(now) && !finding.outlastsUndo) {
             checkUndo(open, findHarm(log, steps, deaths).orElse(null), now, steps, deaths);
-        } else if (isBaking(now) && (undo == null || hasWriteSince(undo))) {
+        } else if (isBaking(now) && (undo == null || changes.hasWriteSince(undo.step))) {
             findHarm(log, steps, deaths)
                     .filter(each -> replaces(each, open, steps))
                     .ifPresent(each -> report(each, now, steps));
@@ -512,11 +416,11 @@ public final class Bake {
             clearIfInVain(open, false);
             // The undo of another write has helped while the suspects stayed.
             if (undo != null && !undo.isOfCanary)
-                list(each -> each.kind == Kind.RELEASED
-                                && open.finding().suspects.contains(each.number))
-                        .forEach(changes::remove);
+                changes.values()
+                        .removeIf(each -> each.kind == Kind.RELEASED
+                                && open.finding().suspects.contains(each.number));
             // The next write that causes these errors must be noticed too.
-            log.errors().forgetSince(reference.step());
+            log.errors().forgetSince(past.reference.step());
         }
         if (undo != null) undo.hasRecovered = true;
         blame = null;
@@ -527,9 +431,9 @@ public final class Bake {
     private void checkUndo(Blame open, @Nullable Sighting found, long now, List<Period> steps, Deaths deaths) {
         // Without new evidence, the application may only be too quiet to show its recovery.
         if (found == null && (open.finding().harm.symptom() != Symptom.DIES || deaths.hasInstances)) return;
-        if (found != null && !UndoRule.of(found, reference, steps).isLimited()) {
+        if (found != null && !UndoRule.of(found, past.reference, steps).isLimited()) {
             clearIfInVain(open, true);
-            if (open.hasNewSuspect(Suspects.rank(changes.values(), found))) {
+            if (open.hasNewSuspect(changes.rank(found))) {
                 report(found, now, steps);
                 return;
             }
@@ -543,16 +447,17 @@ public final class Bake {
     private void clearIfInVain(Blame open, boolean harmRemains) {
         UndoCheck last = undo;
         if (last == null || !last.wasInVain(harmRemains)) return;
-        if (has(each -> each.kind == Kind.RELEASED
+        if (changes.has(each -> each.kind == Kind.RELEASED
                 && each.step > open.rule().found().onsetStep()
                 && (each.trend == Trend.WORSE
-                        || Math.abs(each.step - last.step) < Trend.countSteps(reference.stepsPerReport())))) return;
-        open.clearUndone().forEach(each -> verdicts.put(each, BakeVerdict.CLEARED));
+                        || Math.abs(each.step - last.step) < Trend.countSteps(past.reference.stepsPerReport()))))
+            return;
+        open.clearUndone().forEach(each -> changes.decide(each, BakeVerdict.CLEARED));
     }
 
     /** Returns whether somebody has declared the harm of the open finding as intended. */
     private boolean isNowIntended(TrafficLog log, List<Period> steps, Deaths deaths) {
-        return hasIntendedWrite()
+        return changes.hasIntendedWrite()
                 && findEffect(log, steps, deaths)
                         .filter(each -> each.excuse().isIntended())
                         .isPresent();
@@ -560,57 +465,41 @@ public final class Bake {
 
     private boolean replaces(Sighting found, Blame open, List<Period> steps) {
         UndoRule before = open.rule();
-        UndoRule rule = UndoRule.of(found, reference, steps);
+        UndoRule rule = UndoRule.of(found, past.reference, steps);
         // Late harm shows first on the former canary, which has had the value longest.
         boolean hasSpread = before.isConfined() && !rule.isConfined();
-        return (!rule.isLimited() && open.hasNewSuspect(Suspects.rank(changes.values(), found)))
+        return (!rule.isLimited() && open.hasNewSuspect(changes.rank(found)))
                 || found.harm().exceeds(open.finding().harm)
                 || (found.write() != 0 && before.found().write() == 0)
                 || (found.harm().isUndoable() && (hasSpread || (before.found().isExcused() && !found.isExcused())));
     }
 
     private void markUndosFailed(Harm harm) {
-        list(each -> each.kind == Kind.UNDO).forEach(each -> markWorse(each, "not recovered: " + harm.describe()));
-    }
-
-    private void markWorse(long number, String detail) {
-        Stream.ofNullable(changes.get(number)).forEach(each -> each.verdictStep = NEVER);
-        verdicts.put(number, new BakeVerdict(BakeVerdict.Result.WORSE, detail));
+        changes.markWorse(changes.list(each -> each.kind == Kind.UNDO), "not recovered: " + harm.describe());
     }
 
     private BakeVerdict decideResult(BakedChange write, TrafficLog log) {
         if (blame != null) return BakeVerdict.notJudged("the application was already worse");
-        if (reference.isTooShort() || write.step < comparableFromStep)
-            return BakeVerdict.notJudged(BakeVerdict.TOO_LITTLE_HISTORY);
+        if (!past.isFitFor(write.step)) return BakeVerdict.notJudged(BakeVerdict.TOO_LITTLE_HISTORY);
         if (write.isRepair && !write.facts.excuse().isIntended())
             return IncidentRule.find(log).isPresent()
                     ? BakeVerdict.notJudged("the application was already failing, and still is")
-                    : new QuietResult(reference, log.readSince(log.step() - HarmRule.LASTING_STEPS), log)
+                    : new QuietResult(past.reference, log.readSince(log.step() - HarmRule.LASTING_STEPS), log)
                             .decide()
                             .withRemark("the application was failing before the write");
         List<Period> steps = log.readSince(Math.max(write.step + 1, fromStep == NEVER ? 0 : fromStep));
-        return effects.explain(new QuietResult(reference, steps, log).decide());
+        return past.effects.explain(new QuietResult(past.reference, steps, log).decide());
     }
 
-    /** Returns what the writes are compared with, for the next leader. */
-    public ReferenceSummary summarizeReference() {
-        return ReferenceSummary.of(reference);
+    /** Returns what the writes are compared with. */
+    public BakeReference past() {
+        return past;
     }
 
     /** Returns the undos and rollbacks that were followed by a recovery or by the harm of a later write, for the next leader. */
     public List<Long> listPastUndos() {
         long pendingStep = undo == null || undo.hasRecovered ? NEVER : undo.step;
-        return list(each -> each.kind == Kind.UNDO && each.step < pendingStep);
-    }
-
-    /** Returns the step at which the reference ends. */
-    public long referenceStep() {
-        return reference.step();
-    }
-
-    /** Returns whether the application had enough requests to compare the writes with. */
-    public boolean hasReference() {
-        return reference.coversAnyKind();
+        return changes.list(each -> each.kind == Kind.UNDO && each.step < pendingStep);
     }
 
     /** Returns the harm that has not ended. */
@@ -620,7 +509,7 @@ public final class Bake {
 
     /** Returns the recent writes that are in effect and that the finding does not blame, oldest first. */
     public List<Long> listOthers() {
-        return list(each ->
+        return changes.list(each ->
                 each.isWrite() && (blame == null || !blame.finding().suspects.contains(each.number)));
     }
 
@@ -639,12 +528,12 @@ public final class Bake {
 
     /** Returns whether {@link WriteExcuse#INTENDED} would have covered the finding. */
     public boolean mayBeIntended() {
-        return blame != null && blame.mayBeIntended();
+        return blame != null && blame.rule().mayBeIntended();
     }
 
     /** Returns the recent writes that were made during an incident. */
     public List<Long> listRepairs() {
-        return list(each -> each.isRepair);
+        return changes.list(each -> each.isRepair);
     }
 
     /** Returns whether the last finding ended with a recovery. Otherwise it has expired, or was declared as intended. */
@@ -652,39 +541,17 @@ public final class Bake {
         return hasRecovered;
     }
 
-    /** Returns whether other instances than those before a write in this step serve most requests, as after a deployment. */
-    public boolean areInstancesReplaced(TrafficLog log, long writeStep) {
-        WorkKind kind = reference.usual().listKinds().stream().findFirst().orElse(WorkKind.REQUESTS);
-        Period newest =
-                Period.sum(log.readSince(log.step() - TrafficLog.MINUTE_STEPS)).select(kind);
-        // A stored reference has only the busiest instances.
-        Period usual = reference.usual().select(kind);
-        SortedSet<String> known = new TreeSet<>(usual.instances().names());
-        double usualShare = usual.total().all() == 0
-                ? 1
-                : usual.limitTo(known).total().all() / usual.total().all();
-        // The reference is from before the first of the recent writes.
-        List<Period> sinceBefore = log.readSince(writeStep - TrafficLog.MINUTE_STEPS);
-        if (sinceBefore.size() > log.step() - writeStep)
-            known.addAll(sinceBefore.getFirst().instances().names());
-        return 2 * newest.limitTo(known).total().all()
-                        <= usualShare * newest.total().all()
-                && newest.total().all() > 0;
-    }
-
     /** Removes and returns the verdicts that have changed, by write. */
     public Map<Long, BakeVerdict> takeVerdicts() {
-        Map<Long, BakeVerdict> changed = new LinkedHashMap<>(verdicts);
-        verdicts.clear();
-        return changed;
+        return changes.takeVerdicts();
     }
 
     /** Returns whether a write or a tuning step is recent, in progress or a suspect. */
     public boolean concerns(long number) {
-        return changes.containsKey(number) || (blame != null && blame.concerns(number));
+        return changes.contains(number) || (blame != null && blame.concerns(number));
     }
 
     public boolean isOver() {
-        return blame == null && !has(each -> each.kind != Kind.TUNING_STEP);
+        return blame == null && !changes.has(each -> each.kind != Kind.TUNING_STEP);
     }
 }

@@ -16,7 +16,6 @@ final class Blame {
     private final SortedSet<Long> cleared = new TreeSet<>();
     private Finding finding;
     private UndoRule rule;
-    private boolean mayBeIntended;
 
     Blame(Finding finding, UndoRule rule) {
         this.finding = finding;
@@ -24,9 +23,9 @@ final class Blame {
     }
 
     /** Blames the first of some ranked changes. The present suspects stay, unless the harm has begun or grown with that one. */
-    void accuse(List<BakedChange> ranked, UndoRule circumstances, boolean couldBeIntended) {
+    void accuse(List<BakedChange> ranked, UndoRule circumstances) {
         rule = circumstances;
-        mayBeIntended = couldBeIntended;
+
         List<Long> former =
                 finding.harm().mayBeHarmless() || !finding.harm().kind().isOwn() ? List.of() : listAccused();
         if (ranked.isEmpty()
@@ -97,9 +96,5 @@ final class Blame {
 
     UndoRule rule() {
         return rule;
-    }
-
-    boolean mayBeIntended() {
-        return mayBeIntended;
     }
 }

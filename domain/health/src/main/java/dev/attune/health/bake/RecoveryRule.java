@@ -1,13 +1,11 @@
 package dev.attune.health.bake;
 
 import dev.attune.health.compare.Harm;
-import dev.attune.health.work.PackedTable;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
-import dev.attune.health.work.WorkKind;
 import java.util.List;
 import java.util.function.Function;
 
@@ -71,25 +69,6 @@ final class RecoveryRule {
                         .findOnOtherWork()
                         .filter(each -> each.harm().kind().isOwn())
                         .isPresent();
-    }
-
-    /** Returns whether the last minute shows the harm on several instances. */
-    static boolean isWidespread(Harm harm, List<Period> steps) {
-        boolean isOfRoute = harm.kind() == WorkKind.REQUESTS && !harm.subject().isEmpty();
-        if (isOfRoute || !harm.instances().isEmpty()) return false;
-        PackedTable<Work> instances =
-                Period.sumNewest(steps, STEPS_MIN).select(harm.kind()).instances();
-        return switch (harm.symptom()) {
-            case DIES, NEW_ERROR, MULTIPLIES -> false;
-            case SILENT -> true;
-            case UNREADY -> harm.after() > 1;
-            case FAILS, REJECTS, ABANDONED, REDIRECTS, SLOWS ->
-                instances.names().stream()
-                                .map(instances::get)
-                                .filter(each -> each.all() >= REQUESTS_MIN && !isWell(harm, each))
-                                .count()
-                        > 1;
-        };
     }
 
     /** Calls to a wrong address never succeed. They end with the value. */

@@ -1,6 +1,7 @@
 package dev.attune.health.bake;
 
 import dev.attune.health.compare.Harm;
+import dev.attune.health.work.ErrorHistory;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
@@ -16,24 +17,30 @@ import org.jspecify.annotations.Nullable;
  * @param isConfined whether one instance has it, and the others do not
  * @param isIdle whether the instances report that no work hangs
  * @param wasWell whether the moments before the write are known and show no symptom. A quiet application can fail without an incident
+ * @param mayBeIntended whether {@link WriteExcuse#INTENDED} would cover the harm
  */
-record UndoRule(Sighting found, boolean isConfined, boolean isIdle, boolean wasWell) {
+record UndoRule(Sighting found, boolean isConfined, boolean isIdle, boolean wasWell, boolean mayBeIntended) {
     /** Three minutes. The later the harm begins, the likelier is another cause. */
     private static final int ONSET_STEPS_MAX = 18;
 
     /** Returns the rule for harm whose circumstances are unknown. */
     static UndoRule onlyIfSure(Harm harm) {
-        return new UndoRule(Sighting.of(harm, BakedChange.NEVER), false, false, false);
+        return new UndoRule(Sighting.of(harm, BakedChange.NEVER), false, false, false, false);
     }
 
     /** @param steps those in which the harm was found */
     static UndoRule of(Sighting found, Reference reference, List<Period> steps) {
         Period now = Period.sumNewest(steps, HarmRule.LASTING_STEPS);
+        HarmRule rule = new HarmRule(reference, steps);
         return new UndoRule(
                 found,
                 HarmSpread.isConfined(found.harm(), now, reference.usual()),
                 reference.readProgress(Period.sumNewest(steps, TrafficLog.MINUTE_STEPS)) == WorkProgress.IDLE,
-                reference.knowsLatest() && !new HarmRule(reference, steps).showsSymptom(reference.latest()));
+                reference.knowsLatest() && !rule.showsSymptom(reference.latest()),
+                WriteExcuse.INTENDED.mayCover(found.harm())
+                        && rule.beyond(WriteExcuse.INTENDED)
+                                .find(new ErrorHistory())
+                                .isEmpty());
     }
 
     /** Returns whether the harm spares some instances. */

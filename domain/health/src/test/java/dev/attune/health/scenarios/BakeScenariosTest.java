@@ -222,7 +222,7 @@ final class BakeScenariosTest {
         bake.takeVerdicts();
         while (true) {
             shop.advance();
-            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
+            bake.check(log, Bake.Deaths.NONE);
             BakeVerdict verdict = bake.takeVerdicts().get(1L);
             if (verdict != null)
                 return new Outcome(

@@ -43,7 +43,7 @@ final class BakeSuspectsTest {
     private void runUntil(int seconds) {
         while (shop.seconds() < seconds) {
             shop.advance();
-            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.PROTECT);
+            bake.check(log, Bake.Deaths.NONE);
         }
     }
 

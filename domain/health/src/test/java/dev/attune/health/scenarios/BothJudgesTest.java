@@ -215,7 +215,7 @@ final class BothJudgesTest {
         Bake bake = begin(log);
         while (shop.seconds() < 700) {
             shop.advance();
-            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
+            bake.check(log, Bake.Deaths.NONE);
             if (shop.seconds() > 140 && shop.seconds() <= 600)
                 assertThat(bake.finding()).isPresent();
         }
@@ -230,7 +230,7 @@ final class BothJudgesTest {
         Bake bake = begin(log);
         while (shop.seconds() < 400) {
             shop.advance();
-            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
+            bake.check(log, Bake.Deaths.NONE);
             if (shop.seconds() > 170) assertThat(bake.finding()).isPresent();
         }
     }
@@ -263,7 +263,7 @@ final class BothJudgesTest {
         Bake bake = begin(log);
         while (true) {
             shop.advance();
-            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
+            bake.check(log, Bake.Deaths.NONE);
             BakeVerdict verdict = bake.takeVerdicts().get(1L);
             if (verdict == null) continue;
             Finding result = switch (verdict.result()) {

@@ -129,7 +129,7 @@ final class IncidentScenariosTest {
         bake.takeEffect(log, WRITE, log.step(), Bake.DEFAULT_STEPS, false);
         while (shop.seconds() < 440) {
             shop.advance();
-            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.PROTECT);
+            bake.check(log, Bake.Deaths.NONE);
             if (shop.seconds() >= 60 && shop.seconds() <= 400)
                 assertThat(IncidentRule.find(log)).isEmpty();
         }
@@ -255,7 +255,7 @@ final class IncidentScenariosTest {
                 bake.takeEffect(log, WRITE + 1, log.step(), Bake.DEFAULT_STEPS, false);
             if (shop.seconds() == 360) bake.rollBack(WRITE, log.step(), Bake.DEFAULT_STEPS);
             shop.advance();
-            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.PROTECT);
+            bake.check(log, Bake.Deaths.NONE);
             assertThat(bake.finding()).isEmpty();
         }
     }
@@ -297,7 +297,7 @@ final class IncidentScenariosTest {
         Reaction reaction = Reaction.NONE;
         while (shop.seconds() <= 320 && reaction != Reaction.UNDONE) {
             shop.advance();
-            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.PROTECT);
+            bake.check(log, Bake.Deaths.NONE);
             verdict = bake.takeVerdicts().getOrDefault(WRITE, verdict);
             if (bake.finding().isPresent())
                 reaction = bake.chooseUndo().write().isPresent() ? Reaction.UNDONE : Reaction.REPORTED;

@@ -158,12 +158,9 @@ final class SimulatedWorker {
 
     /** Runs one step of the bake time. */
     void check(Bake bake) {
-        check(bake, Bake.Reaction.PROTECT);
-    }
 
-    void check(Bake bake, Bake.Reaction reaction) {
         advance();
-        bake.check(log, Bake.Deaths.NONE, reaction);
+        bake.check(log, Bake.Deaths.NONE);
     }
 
     void breakAll() {

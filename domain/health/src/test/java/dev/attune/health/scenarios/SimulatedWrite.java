@@ -96,7 +96,7 @@ final class SimulatedWrite {
 
     private void advance() {
         shop.advance();
-        bake.check(log, Bake.Deaths.NONE, Bake.Reaction.PROTECT);
+        bake.check(log, Bake.Deaths.NONE);
     }
 
     /** Gives the value to all instances, and returns whether its bake time undoes it. */

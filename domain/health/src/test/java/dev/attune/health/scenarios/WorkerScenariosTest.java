@@ -285,7 +285,7 @@ final class WorkerScenariosTest {
 
         worker.breakAll();
         bake.takeEffect(worker.log(), 4, worker.log().step(), Bake.DEFAULT_STEPS, false);
-        for (int i = 0; i < 8; i++) worker.check(bake, Bake.Reaction.UNDO);
+        for (int i = 0; i < 8; i++) worker.check(bake);
         assertThat(bake.finding().orElseThrow().suspects()).containsExactly(4L);
     }
 

@@ -168,7 +168,7 @@ final class ConventionsTest {
         bake.takeVerdicts();
         while (true) {
             passStep(changed, changed);
-            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
+            bake.check(log, Bake.Deaths.NONE);
             var verdict = bake.takeVerdicts().get(1L);
             if (verdict != null) return verdict.result() + ": " + verdict.detail();
         }

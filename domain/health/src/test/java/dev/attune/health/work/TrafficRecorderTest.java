@@ -56,7 +56,7 @@ final class TrafficRecorderTest {
 
         for (int i = 0; i < 18; i++) {
             passStep("500");
-            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
+            bake.check(log, Bake.Deaths.NONE);
         }
 
         assertThat(bake.finding().orElseThrow().harm())
@@ -72,7 +72,7 @@ final class TrafficRecorderTest {
 
         for (int i = 0; i <= Bake.DEFAULT_STEPS; i++) {
             passStep("200");
-            bake.check(log, Bake.Deaths.NONE, Bake.Reaction.REPORT);
+            bake.check(log, Bake.Deaths.NONE);
         }
 
         assertThat(bake.takeVerdicts())

@@ -76,7 +76,7 @@ final class PrometheusImportTest {
                 fleet.prepare();
                 fleet.pass(10);
                 verdicts.putAll(read(fleet, log -> {
-                    bake.check(log, Bake.Deaths.NONE, Bake.Reaction.PROTECT);
+                    bake.check(log, Bake.Deaths.NONE);
                     return bake.takeVerdicts();
                 }));
             }

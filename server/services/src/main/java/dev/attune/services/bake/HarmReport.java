@@ -202,7 +202,7 @@ public record HarmReport(
 
     private Optional<String> adviseUndo(List<Suspect> writes) {
         List<Suspect> undoable = writes.reversed().stream()
-                .filter(each -> each.undoneBy.isEmpty() && !each.undoCommand.isEmpty())
+                .filter(each -> each.undoneBy.isEmpty() && !each.cleared && !each.undoCommand.isEmpty())
                 .limit(SUSPECTS_SHOWN)
                 .toList();
         if (undoable.isEmpty()) return Optional.empty();

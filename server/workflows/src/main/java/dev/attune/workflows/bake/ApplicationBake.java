@@ -7,7 +7,6 @@ import dev.attune.config.instance.CrashReport;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.settings.BakeSettings;
-import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
 import dev.attune.health.bake.ReferenceSummary;
@@ -144,7 +143,7 @@ final class ApplicationBake {
         WriteExcuse excuse = WriteExcuse.NONE;
         if (write.isIntended()) excuse = WriteExcuse.INTENDED;
         // Only an undo needs to know the switches, which are expensive to find.
-        else if (chooseReaction(view) != Bake.Reaction.REPORT && write.turnsOff(view)) excuse = WriteExcuse.SWITCH_OFF;
+        else if (undoesHarm(view) && write.turnsOff(view)) excuse = WriteExcuse.SWITCH_OFF;
         boolean isRepair = write.isRepairOf(application.application())
                 || (inherited != null && inherited.hasRepair(write.revision()));
         List<TestRecord> tests = result.tests();
@@ -203,16 +202,16 @@ final class ApplicationBake {
     }
 
     boolean hasReference() {
-        return bake.hasReference();
+        return bake.past().hasWork();
     }
 
     /** Evaluates the steps that have finished. It may undo a write. */
     void check(StoreView view, boolean hasInstances, long nowMillis) {
         hasHadInstances |= hasInstances;
         if (bake.isDue(steps.at(nowMillis))) {
-            Bake.Reaction reaction = chooseReaction(view);
+
             Bake.Deaths deaths = readDeaths(view, hasInstances, nowMillis);
-            changeBake(nowMillis, log -> bake.check(log, deaths, reaction));
+            changeBake(nowMillis, log -> bake.check(log, deaths));
         }
         bake.finding()
                 .filter(reporter::isNew)
@@ -236,10 +235,8 @@ final class ApplicationBake {
                 .orElse("");
     }
 
-    private Bake.Reaction chooseReaction(StoreView view) {
-        EnvironmentSettings settings = RuleChecker.readSettings(view, application.environment());
-        if (settings.delivery().protect()) return Bake.Reaction.PROTECT;
-        return settings.undoesHarm() ? Bake.Reaction.UNDO : Bake.Reaction.REPORT;
+    private boolean undoesHarm(StoreView view) {
+        return RuleChecker.readSettings(view, application.environment()).undoesHarm();
     }
 
     private Bake.Deaths readDeaths(StoreView view, boolean hasInstances, long nowMillis) {
@@ -272,8 +269,9 @@ final class ApplicationBake {
         Optional<String> deployment = findDeployment(suspects, nowMillis)
                 .map(each -> "There was also a deployment: " + each + ".")
                 .or(() -> Optional.of("Most of its instances were also replaced.")
-                        .filter(any -> readTraffic(nowMillis, log -> bake.areInstancesReplaced(log, firstStep))));
-        if (found.outlastsUndo() || chooseReaction(view) == Bake.Reaction.REPORT) return deployment.orElse("");
+                        .filter(any ->
+                                readTraffic(nowMillis, log -> bake.past().areInstancesReplaced(log, firstStep))));
+        if (found.outlastsUndo() || !undoesHarm(view)) return deployment.orElse("");
         String reason = application.application() + " got worse after it";
         Optional<String> objection;
         if (suspects.stream().anyMatch(each -> !isAffectedBy(each))) {
@@ -359,7 +357,7 @@ final class ApplicationBake {
                                 view, found, listWrites(found.suspects()), listWrites(bake.listOthers()), nowMillis),
                         () -> reporter.end(bake.hasRecovered()));
 
-        boolean reports = bake.hasReference()
+        boolean reports = bake.past().hasWork()
                 || readTraffic(nowMillis, TrafficLog::isReporting)
                 || context.traffic().findGap(application, nowMillis, nowMillis).isPresent();
         verdicts.forEach((number, verdict) -> {
@@ -422,12 +420,12 @@ final class ApplicationBake {
         List<Long> pastUndos = bake.listPastUndos();
         BakeCheckpoint before = stored;
         if (before != null
-                && before.reference().step() == bake.referenceStep()
+                && before.reference().step() == bake.past().step()
                 && before.writes().containsAll(writes.keySet())
                 && before.pastRepairs().containsAll(pastUndos)
                 && (deployment.isEmpty() || !before.deployment().isEmpty())) return;
         stored = new BakeCheckpoint(
-                bake.summarizeReference(), List.copyOf(writes.keySet()), pastUndos, bake.listRepairs(), deployment);
+                bake.past().summarize(), List.copyOf(writes.keySet()), pastUndos, bake.listRepairs(), deployment);
         context.store().accept(stored.store(application));
     }
 

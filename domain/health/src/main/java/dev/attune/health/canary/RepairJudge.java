@@ -5,6 +5,7 @@ import dev.attune.health.compare.Comparison;
 import dev.attune.health.compare.Found;
 import dev.attune.health.compare.Harm;
 import dev.attune.health.compare.Observed;
+import dev.attune.health.compare.Proof;
 import dev.attune.health.compare.Thresholds;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
@@ -14,6 +15,7 @@ import dev.attune.health.work.WorkKind;
 import dev.attune.model.rollout.Judgement;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,13 +41,11 @@ public final class RepairJudge {
         otherNames = Period.sum(all).instances().names().stream()
                 .filter(each -> !canaries.contains(each))
                 .toList();
-        for (Period step : all) {
-            own.add(step.limitTo(canaries));
-            others.add(step.limitTo(otherNames));
-        }
-        for (WorkKind kind : WorkKind.values()) {
+        own.addAll(log.follow(WorkKind.REQUESTS, canaries, changedStep + 1));
+        for (int i = 0; i < all.size(); i++) others.add(all.get(i).minus(own.get(i)));
+        for (WorkKind kind : EnumSet.complementOf(EnumSet.of(WorkKind.REQUESTS))) {
             List<Period> followed = log.follow(kind, canaries, changedStep + 1);
-            for (int i = 0; kind != WorkKind.REQUESTS && i < all.size(); i++) {
+            for (int i = 0; i < all.size(); i++) {
                 own.set(i, own.get(i).withOther(kind, followed.get(i)));
                 others.set(
                         i, others.get(i).withOther(kind, all.get(i).select(kind).minus(followed.get(i))));
@@ -60,9 +60,15 @@ public final class RepairJudge {
 
     private Decision decide() {
         // The past may be the same incident, which would excuse the other instances.
-        List<Harm> gains = compare(Observed.beside(otherNames, others, own), past.withUsual(Period.NONE), own);
+        List<Harm> gains =
+                compare(Observed.beside(otherNames, others, own), past.withUsual(Period.NONE), own, Thresholds.SUDDEN);
+        // Instances report at different moments, so an incident that grows makes one of them look worse.
+        boolean grows = Comparison.findClearest(observe(otherNames), recall(otherNames), Thresholds.SUDDEN)
+                .isPresent();
+        Thresholds limits = grows ? Thresholds.SUDDEN.with(Proof.CERTAIN) : Thresholds.SUDDEN;
         Optional<Harm> harm = Stream.concat(
-                        compare(Observed.beside(canaries, own, others), past, others).stream(), listDecline().stream())
+                        compare(Observed.beside(canaries, own, others), past, others, limits).stream(),
+                        listDecline().stream())
                 .filter(each -> gains.stream().noneMatch(gain -> outweighs(gain, each)))
                 .findFirst()
                 .or(() -> findUnready(canaries)
@@ -77,8 +83,8 @@ public final class RepairJudge {
     }
 
     /** Nothing is worse than work that never succeeds. */
-    private static List<Harm> compare(Observed observed, Reference reference, List<Period> beside) {
-        return Comparison.compare(observed, reference, Thresholds.SUDDEN).stream()
+    private static List<Harm> compare(Observed observed, Reference reference, List<Period> beside, Thresholds limits) {
+        return Comparison.compare(observed, reference, limits).stream()
                 .map(Found::harm)
                 .filter(each ->
                         Period.total(beside, step -> step.select(each.kind()).get(each.subject()))
@@ -101,7 +107,8 @@ public final class RepairJudge {
                 ? compare(
                         observe(canaries),
                         recall(canaries),
-                        List.of(recall(canaries).usual()))
+                        List.of(recall(canaries).usual()),
+                        Thresholds.SUDDEN)
                 : List.of();
     }
 

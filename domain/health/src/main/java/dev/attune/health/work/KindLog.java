@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,8 +19,7 @@ final class KindLog {
     private final SortedMap<String, Work> operations = new TreeMap<>();
     private final SortedMap<String, Work> instances = new TreeMap<>();
     private final Map<String, Run> runs = new TreeMap<>();
-    // The operations of the followed instances, by step and instance.
-    private final NavigableMap<Long, Map<String, Map<String, Work>>> followed = new TreeMap<>();
+    private final FollowedWork followed = new FollowedWork();
     private final Deque<TrafficLog.Point> points = new ArrayDeque<>();
     private Work total = Work.NONE;
     private boolean incomplete;
@@ -36,10 +34,7 @@ final class KindLog {
         if (runs.size() >= OPERATIONS_MAX && !runs.containsKey(operation)) return;
         runs.merge(operation, new Run(step, step), (before, now) -> new Run(before.firstStep, step));
         operations.merge(operation, work, Work::plus);
-        if (isFollowed)
-            followed.computeIfAbsent(step, absent -> new TreeMap<>())
-                    .computeIfAbsent(instance, absent -> new TreeMap<>())
-                    .merge(operation, work, Work::plus);
+        if (isFollowed) followed.add(step, instance, operation, work);
     }
 
     void noteLoss() {
@@ -63,7 +58,7 @@ final class KindLog {
         points.addLast(TrafficLog.Point.of(step, total, errorLines));
         if (points.size() > TrafficLog.POINTS) points.removeFirst();
         runs.values().removeIf(each -> step - each.lastStep >= TrafficLog.MINUTE_STEPS - 1 + stepsPerReport);
-        followed.headMap(step - TrafficLog.RECORDED_STEPS_MAX).clear();
+        followed.finishStep(step);
         operations.clear();
         instances.clear();
         total = Work.NONE;
@@ -73,11 +68,7 @@ final class KindLog {
 
     /** Returns the operations of some followed instances in a step. */
     Map<String, Work> readOperations(long step, Collection<String> names) {
-        Map<String, Work> sum = new TreeMap<>();
-        followed.getOrDefault(step, Map.of()).forEach((instance, own) -> {
-            if (names.contains(instance)) own.forEach((operation, work) -> sum.merge(operation, work, Work::plus));
-        });
-        return sum;
+        return followed.read(step, names);
     }
 
     /** Returns the operations that have had work in each minute since a step. */
@@ -92,9 +83,7 @@ final class KindLog {
     }
 
     long bytes() {
-        long rows = (long) operations.size() + instances.size() + runs.size();
-        for (Map<String, Map<String, Work>> step : followed.values())
-            for (Map<String, Work> each : step.values()) rows += each.size();
+        long rows = (long) operations.size() + instances.size() + runs.size() + followed.countRows();
         return ROW_BYTES * rows + (long) POINT_BYTES * points.size();
     }
 }

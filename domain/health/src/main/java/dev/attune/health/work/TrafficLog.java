@@ -67,6 +67,8 @@ public final class TrafficLog {
     // Until which step the operations of an instance's other work are recorded.
     private final Map<String, Long> followedUntil = new TreeMap<>();
 
+    private final FollowedWork followedRoutes = new FollowedWork();
+
     private final SortedMap<String, Work> routes = new TreeMap<>();
     private final SortedMap<String, Work> instances = new TreeMap<>();
     private final SortedMap<String, InstanceReadings> states = new TreeMap<>();
@@ -80,6 +82,7 @@ public final class TrafficLog {
     private long lastRequestStep;
     private long lastEmptyMinuteStep;
     private long recordedUntilStep;
+    private long routesFollowedUntilStep;
     private long ignoredUntilStep;
     private long nextSampleStep = Long.MIN_VALUE;
     private boolean hasLog;
@@ -132,7 +135,7 @@ public final class TrafficLog {
         noteReport(instance);
         total = total.plus(work);
         if (instances.computeIfPresent(instance, (same, before) -> before.plus(work)) != null) measureGap(instance);
-        addOperation(operation, work);
+        addOperation(instance, operation, work);
     }
 
     /** Adds work of any kind to the present step. */
@@ -153,11 +156,13 @@ public final class TrafficLog {
     }
 
     /** Adds work only to its operation. */
-    void addOperation(String operation, Work work) {
+    void addOperation(String instance, String operation, Work work) {
         if (work.all() == 0 && work.seconds() == 0) return;
         lacksRoutes |= !recordsRoutes;
-        if (recordsRoutes && (routes.size() < OPERATIONS_MAX || routes.containsKey(operation)))
-            routes.merge(operation, work, Work::plus);
+        if (!recordsRoutes || (routes.size() >= OPERATIONS_MAX && !routes.containsKey(operation))) return;
+        routes.merge(operation, work, Work::plus);
+        if (step < routesFollowedUntilStep && followedUntil.containsKey(instance))
+            followedRoutes.add(step, instance, operation, work);
     }
 
     /** Adds what an instance has reported about itself to the present step. */
@@ -265,6 +270,7 @@ public final class TrafficLog {
         int retained = step < recordedUntilStep ? RECORDED_STEPS_MAX : SINGLE_STEPS;
         steps.subList(0, Math.max(0, steps.size() - retained)).clear();
 
+        followedRoutes.finishStep(step);
         routes.clear();
         instances.clear();
         states.clear();
@@ -381,19 +387,22 @@ public final class TrafficLog {
     }
 
     /**
-     * Like {@link #readSince}, but returns one kind of other work of some instances. The steps after the first call have their operations.
+     * Like {@link #readSince}, but returns one kind of work of some instances. The steps after the first call have their operations.
      */
     public List<Period> follow(WorkKind kind, Collection<String> names, long first) {
         for (String each : names)
             if (followedUntil.size() < FOLLOWED_MAX || followedUntil.containsKey(each))
                 followedUntil.put(each, step + SINGLE_STEPS);
+        if (kind == WorkKind.REQUESTS) routesFollowedUntilStep = step + SINGLE_STEPS;
         KindLog log = kinds.get(kind);
         List<Period> all = readSince(first);
         List<Period> own = new ArrayList<>();
         for (Period each : all) {
             long number = step - all.size() + own.size();
             Period limited = each.select(kind).limitTo(names);
-            own.add(limited.withOperations(log == null ? Map.of() : log.readOperations(number, names)));
+            if (kind != WorkKind.REQUESTS)
+                own.add(limited.withOperations(log == null ? Map.of() : log.readOperations(number, names)));
+            else own.add(each.knowsOperations() ? limited.withOperations(followedRoutes.read(number, names)) : limited);
         }
         return own;
     }
@@ -477,6 +486,7 @@ public final class TrafficLog {
     private void measure() {
         Set<String> names = Collections.newSetFromMap(new IdentityHashMap<>());
         closedBytes = (long) POINT_BYTES * points.size()
+                + OPEN_ROW_BYTES * followedRoutes.countRows()
                 + kinds.values().stream().mapToLong(KindLog::bytes).sum();
         for (Period each : Stream.concat(
                         steps.stream(),

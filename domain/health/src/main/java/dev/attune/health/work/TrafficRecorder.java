@@ -86,7 +86,8 @@ public final class TrafficRecorder implements RequestListener {
         String operation = convention.nameOperation(series.labels());
         double seconds = duration * convention.unitSeconds();
         if (convention.isBreakdown()) {
-            if (!operation.equals(Period.UNMATCHED)) log.addOperation(operation, Work.of(outcome, requests, seconds));
+            if (!operation.equals(Period.UNMATCHED))
+                log.addOperation(series.instance(), operation, Work.of(outcome, requests, seconds));
             return;
         }
 

@@ -59,6 +59,7 @@ final class RepairJudgeTest {
                 of("fails more", worse, FIFTH_FAILS, HALF_FAILS.andThen(FIFTH_FAILS)),
                 of("breaks a route", worse, FIFTH_FAILS, ROUTE_FAILS.andThen(FIFTH_FAILS)),
                 of("breaks a route in a slowdown", worse, SLOW, ROUTE_FAILS),
+                of("repairs one route, and breaks another", worse, x -> x.answer("GET /orders", 500, 0.6), ROUTE_FAILS),
                 of("refuses all", worse, FIFTH_FAILS, x -> x.filter(ALL, 401, 1)),
                 of("hangs", worse, FIFTH_FAILS, HANGS),
                 of("slows", worse, FIFTH_FAILS, FIFTH_FAILS.andThen(SLOW)),

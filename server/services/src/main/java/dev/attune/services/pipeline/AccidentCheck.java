@@ -3,6 +3,7 @@ package dev.attune.services.pipeline;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.format.Document;
 import dev.attune.config.release.Lookup;
+import dev.attune.config.release.Reversal;
 import dev.attune.config.resolve.Imports;
 import dev.attune.http.Accidents;
 import dev.attune.model.AttuneException;
@@ -34,8 +35,7 @@ final class AccidentCheck {
     /** Returns the plan with its accidents among the failures. */
     static Plan run(Plan plan) {
         Batch batch = plan.batch();
-        ReleaseKind kind = batch.metadata().kind();
-        if (kind == ReleaseKind.ROLLBACK || kind == ReleaseKind.TUNING) return plan;
+        if (batch.metadata().kind() == ReleaseKind.TUNING) return plan;
         List<Plan.PlannedEdit> meant = new ArrayList<>();
         Map<Coordinate, AttuneException> failures = new LinkedHashMap<>(plan.failures());
         for (Plan.PlannedEdit each : plan.files()) {
@@ -53,7 +53,7 @@ final class AccidentCheck {
     private static void check(ResolvedEdit resolved, Batch batch) {
         FileEdit edit = resolved.edit();
         NextContent content = resolved.content();
-        if (content == null || edit.reversal() != null || edit instanceof FileEdit.EditKeys) return;
+        if (content == null || edit instanceof FileEdit.EditKeys || goesBack(resolved, batch)) return;
         FileSnapshot snapshot = resolved.snapshot();
         if (snapshot.current() > 0) {
             checkEmptiness(snapshot, content);
@@ -68,6 +68,16 @@ final class AccidentCheck {
         if (!stays(replaced, batch)) return;
         if (isBlank(content.bytes())) checkEmptiness(replaced, content);
         else checkOverlay(snapshot, content.parse(), replaced, batch);
+    }
+
+    private static boolean goesBack(ResolvedEdit resolved, Batch batch) {
+        Reversal reversal = resolved.edit().reversal();
+        return reversal == null
+                ? batch.metadata().kind() == ReleaseKind.ROLLBACK && resolved.edit() instanceof FileEdit.OfCanary
+                : resolved.snapshot()
+                        .findRelease(reversal.restored())
+                        .filter(resolved::onlyRestores)
+                        .isPresent();
     }
 
     /** A content that is only a comment, or {@code {}}, was written by somebody. */

@@ -7,10 +7,10 @@ import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Part;
 import dev.attune.config.release.Lookup;
+import dev.attune.config.settings.ProfileRules;
 import dev.attune.http.Accidents;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.config.ProfileFiles;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.imports.ImportGraph;
 import dev.attune.services.imports.ReferenceBinder;
@@ -92,9 +92,7 @@ public final class InheritedLists {
                         .map(Coordinate::file)
                         .distinct()
                         .toList();
-        for (String base : ProfileFiles.select(names, null)) {
-            if (!file.file()
-                    .startsWith(base.substring(0, base.lastIndexOf('.') + 1).replaceFirst("\\.?$", "-"))) continue;
+        for (String base : ProfileRules.listBases(names, file.file())) {
             Lookup.order(file.cluster(), "").stream()
                     .map(overlay ->
                             snapshot.readOther(new Coordinate(file.environment(), file.application(), overlay, base)))

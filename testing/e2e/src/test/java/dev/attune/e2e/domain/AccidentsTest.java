@@ -81,6 +81,22 @@ final class AccidentsTest extends SharedNodeFixture {
         assertThat(ok("get " + address).strip()).isEqualTo(write.content.strip());
     }
 
+    @Test
+    void changeThatClaimsToBeARollback_mayEmptyAFileOnlyIfThatWasEmpty() throws Exception {
+        put("claim/shop/app.yaml", "");
+        put("claim/shop/app.yaml", CONTENT);
+        put("claim/shop/app.yaml", "pool: 6\n");
+        String request =
+                "{\"edits\": [{\"application\": \"shop\", \"file\": \"app.yaml\", \"base\": 3, \"rollback\": true, \"restores\": %d, \"text\": \"\"}]}";
+
+        assertThat(rest("").send("POST", "/api/v1/envs/claim/changes", request.formatted(2))
+                        .body())
+                .contains("--accept-warning empty-content");
+        assertThat(rest("").send("POST", "/api/v1/envs/claim/changes", request.formatted(1))
+                        .body())
+                .contains("DRAFT");
+    }
+
     /** Returns the refusal, or an empty string. */
     private String send(Door door, String environment, Write write, String accepted) throws Exception {
         String path = "shop/" + write.file;

@@ -74,6 +74,22 @@ final class ManualEditsTest extends SharedNodeFixture {
     }
 
     @Test
+    void hotFixOfARollbackOrAChangeRequest_stays() throws Exception {
+        write("back/app.yaml", "a: 1\nb: 1\nc: 1\n");
+        ok("apply back/shop back");
+        ok("set back/shop/app.yaml a 2");
+        ok("set back/shop/app.yaml a 3");
+        ok("rollback back/shop/app.yaml --yes");
+        ok("set back/shop/app.yaml c 9 --submit");
+        ok("change release back " + changes("back", "APPROVED").getFirst());
+
+        write("back/app.yaml", "a: 1\nb: 2\nc: 1\n");
+        ok("apply back/shop back");
+
+        assertThat(ok("get back/shop/app.yaml")).isEqualTo("a: 2\nb: 2\nc: 9\n");
+    }
+
+    @Test
     void sourceThatHasCaughtUp_isTheNewBase() throws Exception {
         put("adopt/shop/app.yaml", "a: 1\n");
         write("adopt/app.yaml", "a: 1\n");

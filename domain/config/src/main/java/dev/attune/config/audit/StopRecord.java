@@ -1,5 +1,6 @@
 package dev.attune.config.audit;
 
+import dev.attune.model.rollout.StopCause;
 import java.util.List;
 
 /**
@@ -8,26 +9,7 @@ import java.util.List;
  * @param by the caller whose command or write has stopped it; empty for Attune
  * @param harmed the applications that made it fail; empty if that is not known
  */
-public record StopRecord(Cause cause, String by, List<String> harmed, Repetition repetition) {
-    /** The causes of a stop. The names are stored. */
-    public enum Cause {
-        /** An abort, or a write that replaces it. */
-        PERSON,
-        /** The writer has taken it back, and may send it again. */
-        CANCEL,
-        /** A rollout that takes over. */
-        OVERRIDE,
-        GUARD,
-        /** An instance could not apply the release, or vanished while it had it. */
-        FAILURE,
-        REJECTION,
-        /** The source that started it has other values now. */
-        SOURCE,
-        /** There is a doubt, and no test could settle it. */
-        UNTESTED,
-        /** A timeout or a limit, which says nothing about the release. */
-        INCONCLUSIVE
-    }
+public record StopRecord(StopCause cause, String by, List<String> harmed, Repetition repetition) {
 
     /** How the writer is advised to repeat the write. The names are stored. */
     public enum Repetition {
@@ -42,7 +24,7 @@ public record StopRecord(Cause cause, String by, List<String> harmed, Repetition
         harmed = List.copyOf(harmed);
     }
 
-    public static StopRecord of(Cause cause, String by) {
+    public static StopRecord of(StopCause cause, String by) {
         return new StopRecord(cause, by, List.of(), Repetition.NONE);
     }
 }

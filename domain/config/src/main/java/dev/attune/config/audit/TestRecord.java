@@ -1,5 +1,6 @@
 package dev.attune.config.audit;
 
+import dev.attune.model.rollout.StopCause;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,7 @@ public record TestRecord(
         int number,
         List<String> canaries,
         Outcome outcome,
-        StopRecord.@Nullable Cause cause,
+        @Nullable StopCause cause,
         List<String> harmed,
         String reason,
         long startMillis,

@@ -1,5 +1,6 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.model.rollout.StopCause;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Strategy;

@@ -2,6 +2,7 @@ package dev.attune.rollout.coordinate;
 
 import dev.attune.model.rollout.ClientSentences;
 import dev.attune.model.rollout.Judgement;
+import dev.attune.model.rollout.StopCause;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
@@ -241,7 +242,7 @@ final class CanaryTests {
 
     /** Returns the rollback of a write against which there is a doubt, but no evidence. Pipelines must not repeat it: its value may hang instances. */
     private Transition giveUp(String why) {
-        return Moves.back(rollout, StopCause.GUARD, StepCause.UNTESTED.encode() + why, input.nowMillis());
+        return Moves.back(rollout, StopCause.UNTESTED, StepCause.UNTESTED.encode() + why, input.nowMillis());
     }
 
     /** Returns an instance that has died or is stuck, unless enough new ones have joined its application. */

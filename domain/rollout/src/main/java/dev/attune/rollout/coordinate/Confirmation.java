@@ -1,6 +1,7 @@
 package dev.attune.rollout.coordinate;
 
 import dev.attune.model.rollout.RestartScope;
+import dev.attune.model.rollout.StopCause;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.InstanceProgress;

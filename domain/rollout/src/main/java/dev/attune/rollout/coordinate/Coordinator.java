@@ -4,6 +4,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.rollout.Directive;
+import dev.attune.model.rollout.StopCause;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.RolloutPlan;
@@ -233,7 +234,7 @@ public final class Coordinator {
         if (failure.isPresent())
             return Optional.of(Moves.back(
                     rollout,
-                    StopCause.ofTargets(rollout, overdue, around.absentMillis().keySet()),
+                    findStopCause(rollout, overdue, around.absentMillis().keySet()),
                     failure.get(),
                     around.nowMillis()));
         if (record.phase() == Phase.STAGE
@@ -242,6 +243,30 @@ public final class Coordinator {
             return Optional.of(
                     Moves.back(rollout, StopCause.GUARD, describeFailedVerdict(record, verdict), around.nowMillis()));
         return Optional.empty();
+    }
+
+    /**
+     * Returns the cause if the targets fail a rollout.
+     *
+     * @param overdue the targets that count as lost although they are not stored as such yet
+     * @param absent the targets that are disconnected or keep reconnecting
+     */
+    private static StopCause findStopCause(
+            Rollout rollout, Map<InstanceRef, InstanceProgress> overdue, Set<InstanceRef> absent) {
+        Phase phase = rollout.record().phase();
+        boolean inUse = phase == Phase.STAGE || phase == Phase.DO_COMMIT;
+        StopCause cause = StopCause.INCONCLUSIVE;
+        for (Map.Entry<InstanceRef, Target> each : rollout.targets().entrySet()) {
+            InstanceProgress progress =
+                    overdue.getOrDefault(each.getKey(), each.getValue().progress());
+            if (progress.dropped() || progress.abstains()) continue;
+            boolean died = inUse
+                    && progress.state() == InstanceState.LOST
+                    && (progress.restarted() || absent.contains(each.getKey()));
+            if (died || progress.state() == InstanceState.FAILED) return StopCause.FAILURE;
+            if (progress.state() == InstanceState.REJECTED) cause = StopCause.REJECTION;
+        }
+        return cause;
     }
 
     private static String describeFailedVerdict(RolloutRecord record, VerdictRecord verdict) {

@@ -1,5 +1,6 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.model.rollout.StopCause;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceRef;

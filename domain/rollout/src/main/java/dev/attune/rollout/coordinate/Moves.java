@@ -2,6 +2,7 @@ package dev.attune.rollout.coordinate;
 
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.rollout.StopCause;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Strategy;

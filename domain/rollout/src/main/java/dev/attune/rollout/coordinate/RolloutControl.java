@@ -1,5 +1,7 @@
 package dev.attune.rollout.coordinate;
 
+import dev.attune.model.rollout.StopCause;
+
 /**
  * An operator's command for a running rollout.
  *

@@ -1,6 +1,7 @@
 package dev.attune.rollout.coordinate;
 
 import dev.attune.model.rollout.Judgement;
+import dev.attune.model.rollout.StopCause;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;
@@ -126,7 +127,7 @@ final class StageSequence {
             case UNDO -> Moves.back(rollout, StopCause.INCONCLUSIVE, why, input.nowMillis());
             case PROCEED ->
                 record.isSecondTest()
-                        ? Moves.back(rollout, StopCause.GUARD, StepCause.UNTESTED.encode() + why, input.nowMillis())
+                        ? Moves.back(rollout, StopCause.UNTESTED, StepCause.UNTESTED.encode() + why, input.nowMillis())
                         : enterNext(VerdictRecord.describe(Judgement.NOT_JUDGED, "the release: " + why));
         };
     }

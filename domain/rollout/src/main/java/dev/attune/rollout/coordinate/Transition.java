@@ -3,6 +3,7 @@ package dev.attune.rollout.coordinate;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
+import dev.attune.model.rollout.StopCause;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.rollout.Judgement;
+import dev.attune.model.rollout.StopCause;
 import dev.attune.rollout.Samples;
 import dev.attune.rollout.plan.Stage;
 import dev.attune.rollout.plan.Strategy;

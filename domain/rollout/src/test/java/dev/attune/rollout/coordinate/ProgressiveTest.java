@@ -3,6 +3,7 @@ package dev.attune.rollout.coordinate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.model.rollout.Judgement;
+import dev.attune.model.rollout.StopCause;
 import dev.attune.rollout.Samples;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceRef;

@@ -10,6 +10,7 @@ import static dev.attune.rollout.record.InstanceState.REVERTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.model.rollout.RestartScope;
+import dev.attune.model.rollout.StopCause;
 import dev.attune.rollout.Samples;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.Quorum;

@@ -8,6 +8,7 @@ import dev.attune.api.rollouts.WriteTest;
 import dev.attune.config.audit.StopRecord;
 import dev.attune.config.audit.TestRecord;
 import dev.attune.config.audit.WriteResult;
+import dev.attune.model.rollout.StopCause;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -31,7 +32,7 @@ public final class WriteCourses {
     }
 
     private static WriteTest toResponse(TestRecord test) {
-        StopRecord.Cause cause = test.cause();
+        StopCause cause = test.cause();
         return new WriteTest(
                 test.number(),
                 test.canaries(),

@@ -7,6 +7,7 @@ import dev.attune.config.record.Excerpts;
 import dev.attune.config.record.Records;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
+import dev.attune.model.rollout.StopCause;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
@@ -69,7 +70,7 @@ public final class WriteResults {
                     && RolloutKeys.all().contains(put.key())
                     && RolloutKeys.parse(put.key()).orElse(null) instanceof RolloutKeys.Address.OfRecord) {
                 RolloutRecord rollout = RolloutRecordCodec.decodeRecord(put.value());
-                StopRecord stop = rollout.phase().isFailure() ? StopRecord.of(StopRecord.Cause.FAILURE, "") : null;
+                StopRecord stop = rollout.phase().isFailure() ? StopRecord.of(StopCause.FAILURE, "") : null;
                 return List.of(
                         of(rollout, NO_REPORTS).with(List.of(), stop).store(revision),
                         Operation.Put.of(

@@ -19,7 +19,7 @@ import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
-import dev.attune.rollout.coordinate.StopCause;
+import dev.attune.model.rollout.StopCause;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.RolloutRecord;
@@ -99,7 +99,8 @@ public record StoppedWrite(
 
     private static Stopper toStopper(RolloutRecord rollout, StopCause cause) {
         if (cause == StopCause.PERSON || cause == StopCause.OVERRIDE) return Stopper.PERSON;
-        return cause == StopCause.GUARD && rollout.kind() == RolloutKind.PROTECTED_WRITE
+        return (cause == StopCause.GUARD || cause == StopCause.UNTESTED)
+                        && rollout.kind() == RolloutKind.PROTECTED_WRITE
                 ? Stopper.STAGE
                 : Stopper.ATTUNE;
     }

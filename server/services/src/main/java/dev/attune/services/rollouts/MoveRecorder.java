@@ -3,7 +3,6 @@ package dev.attune.services.rollouts;
 import dev.attune.api.rollouts.IntentAdvice;
 import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.config.audit.StopRecord;
-import dev.attune.config.audit.StopRecord.Cause;
 import dev.attune.config.audit.StopRecord.Repetition;
 import dev.attune.config.audit.TestRecord;
 import dev.attune.config.audit.TestRecord.Outcome;
@@ -12,7 +11,7 @@ import dev.attune.config.record.Excerpts;
 import dev.attune.http.Json;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.rollout.Judgement;
-import dev.attune.rollout.coordinate.StopCause;
+import dev.attune.model.rollout.StopCause;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.InstanceProgress;
@@ -101,7 +100,7 @@ final class MoveRecorder {
     static Operation planReplaced(StoreView view, RolloutRecord ended, String author) {
         long write = WriteResults.findWrite(view, ended.environment(), ended.number());
         WriteResult result = WriteResults.complete(view, write, ended, WriteResults.NO_REPORTS);
-        StopRecord stop = Objects.requireNonNullElse(result.stop(), StopRecord.of(Cause.PERSON, author));
+        StopRecord stop = Objects.requireNonNullElse(result.stop(), StopRecord.of(StopCause.PERSON, author));
         List<TestRecord> tests = result.tests().stream()
                 .map(each -> each.outcome() == Outcome.RUNNING
                         ? each.end(
@@ -123,20 +122,18 @@ final class MoveRecorder {
 
     private StopRecord toStop(StopCause cause, String by) {
         return switch (cause) {
-            case PERSON -> StopRecord.of(Cause.PERSON, by);
-            case CANCEL -> StopRecord.of(Cause.CANCEL, by);
-            case OVERRIDE -> StopRecord.of(Cause.OVERRIDE, by);
-            case SOURCE -> StopRecord.of(Cause.SOURCE, by);
-            case INCONCLUSIVE -> StopRecord.of(Cause.INCONCLUSIVE, "");
-            case REJECTION -> new StopRecord(Cause.REJECTION, "", listFailed(), Repetition.NONE);
+            case PERSON, CANCEL, OVERRIDE, SOURCE -> StopRecord.of(cause, by);
+            case INCONCLUSIVE -> StopRecord.of(StopCause.INCONCLUSIVE, "");
+            case REJECTION -> new StopRecord(StopCause.REJECTION, "", listFailed(), Repetition.NONE);
             case FAILURE -> blameInstances();
-            case GUARD -> move.next().cause() == StepCause.UNTESTED ? giveUp() : blameByGuards();
+            case GUARD -> blameByGuards();
+            case UNTESTED -> giveUp();
         };
     }
 
     private StopRecord blameInstances() {
         boolean retest = before.kind() == RolloutKind.PROTECTED_WRITE;
-        return new StopRecord(Cause.FAILURE, "", listFailed(), retest ? Repetition.RETEST : Repetition.NONE);
+        return new StopRecord(StopCause.FAILURE, "", listFailed(), retest ? Repetition.RETEST : Repetition.NONE);
     }
 
     private StopRecord blameByGuards() {
@@ -147,7 +144,7 @@ final class MoveRecorder {
         if (blame.isPresent() || before.kind() == RolloutKind.PROTECTED_WRITE) repetition = Repetition.RETEST;
         if (blame.map(StageAssessment.Blame::mayBeIntended).orElseGet(() -> StoredReasons.advisesIntent(reason)))
             repetition = Repetition.INTENDED;
-        return new StopRecord(Cause.GUARD, "", listBlamed(), repetition);
+        return new StopRecord(StopCause.GUARD, "", listBlamed(), repetition);
     }
 
     /** The doubt stems from the failed test, if there was one. */
@@ -157,7 +154,7 @@ final class MoveRecorder {
                 .map(TestRecord::harmed)
                 .findFirst()
                 .orElseGet(this::listBlamed);
-        return new StopRecord(Cause.UNTESTED, "", harmed, Repetition.RETEST);
+        return new StopRecord(StopCause.UNTESTED, "", harmed, Repetition.RETEST);
     }
 
     private Optional<StageAssessment.Blame> findBlame() {
@@ -213,7 +210,8 @@ final class MoveRecorder {
 
     private TestRecord end(TestRecord test, @Nullable StopRecord stop, String reason, long now) {
         if (stop != null) {
-            boolean failed = Set.of(Cause.GUARD, Cause.FAILURE, Cause.REJECTION).contains(stop.cause());
+            boolean failed = Set.of(StopCause.GUARD, StopCause.FAILURE, StopCause.REJECTION)
+                    .contains(stop.cause());
             return test.end(failed ? Outcome.FAILED : Outcome.STOPPED, stop, reason, now);
         }
         StepCause cause = move.next().cause();

@@ -9,7 +9,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import dev.attune.rollout.coordinate.StopCause;
+import dev.attune.model.rollout.StopCause;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.RolloutKind;

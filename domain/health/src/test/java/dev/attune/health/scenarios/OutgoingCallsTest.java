@@ -6,9 +6,12 @@ import dev.attune.health.bake.Bake;
 import dev.attune.health.bake.BakeVerdict;
 import dev.attune.health.bake.IncidentRule;
 import dev.attune.health.canary.CanaryJudge.Decision;
+import dev.attune.health.guards.CanaryCondition;
+import dev.attune.health.work.Reference;
 import dev.attune.model.rollout.Judgement;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +113,21 @@ final class OutgoingCallsTest {
                     .as("%s, seed %d: %s", name, seed, decision)
                     .isEqualTo(Judgement.PASSED);
         }
+    }
+
+    @Test
+    void stoppedCalls_areNamedByTheGuards() {
+        SimulatedWorker shop = start(x -> x.callCards(x.hasValue ? 0 : 1, 0), 0);
+        long step = shop.log().step();
+        Reference before = shop.log().readReference(step);
+
+        shop.runProtected(0, true);
+
+        assertThat(CanaryCondition.read(shop.log(), before, Set.of("i0"), step)
+                        .otherWork()
+                        .results())
+                .singleElement()
+                .matches(each -> each.tile().reason().startsWith("the outgoing calls to cards have stopped"));
     }
 
     @Test

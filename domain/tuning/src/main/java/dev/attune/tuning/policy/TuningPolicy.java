@@ -243,7 +243,7 @@ public record TuningPolicy(
 
     /** Returns a sentence for each metric or label that the policy reads and no instance sends. */
     public List<String> findUnsentMetrics(SentMetrics sent) {
-        // A preset also works without its throughput, which for Jetty only Actuator reports.
+        // A preset also works without its throughput, which an application may not report.
         Expression optional = method instanceof Method.ByGoal goal && goal.preset() ? goal.throughput() : null;
         return Stream.concat(
                         expressions().stream()

@@ -9,9 +9,14 @@ import dev.attune.access.Grant;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
 import dev.attune.access.Verb;
+import dev.attune.health.work.Period;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.TrafficRecorder;
+import dev.attune.health.work.WorkKind;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.signal.Measurement;
+import dev.attune.signals.series.Steps;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
@@ -50,6 +55,24 @@ final class OtlpMetricsTest {
         assertThat(received.batches).hasSize(1);
         assertThat(received.batches.get(0).source().instance()).isEqualTo("i1");
         return received.batches.get(0).measurements().get(0);
+    }
+
+    @Test
+    void metersOfOutgoingCalls_haveTheNamesOfTheConventions() {
+        ParsedExport received = read("""
+                {"name": "resilience4j.circuitbreaker.not.permitted.calls", "sum": {"aggregationTemporality": 1, "isMonotonic": true,
+                 "dataPoints": [{"asDouble": 4, "attributes": [{"key": "name", "value": {"stringValue": "cards"}}]}]}},
+                {"name": "http.client.request.duration", "unit": "s", "histogram": {"aggregationTemporality": 1,
+                 "dataPoints": [{"count": "3", "sum": 9, "attributes": [{"key": "server.address", "value": {"stringValue": "cards"}}]}]}}
+                """);
+        TrafficLog log = new TrafficLog(Steps.DEFAULT, 0);
+
+        new TrafficRecorder(log).readOtherWork("i1", received.batches.getFirst().measurements(), true);
+        log.advanceTo(1);
+
+        Period calls = Period.sum(log.readRecent()).select(WorkKind.OUTGOING);
+        assertThat(calls.get("the circuit breaker cards").errors()).isEqualTo(4);
+        assertThat(calls.get("cards").errors()).isEqualTo(3);
     }
 
     @Test

@@ -2,7 +2,12 @@ package dev.attune.autopilot.scrape;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.health.work.Period;
+import dev.attune.health.work.TrafficLog;
+import dev.attune.health.work.TrafficRecorder;
+import dev.attune.health.work.WorkKind;
 import dev.attune.model.signal.Measurement;
+import dev.attune.signals.series.Steps;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -11,6 +16,26 @@ import org.junit.jupiter.api.Test;
 final class PrometheusTextTest {
     private static List<Measurement> read(String text) {
         return PrometheusText.read(text, 1_000).measurements();
+    }
+
+    @Test
+    void metersOfOutgoingCalls_countTheirIncrease() {
+        TrafficLog log = new TrafficLog(Steps.DEFAULT, 0);
+        TrafficRecorder recorder = new TrafficRecorder(log);
+        for (int total : new int[] {10, 14}) {
+            String text = """
+                    # TYPE resilience4j_circuitbreaker_not_permitted_calls_total counter
+                    resilience4j_circuitbreaker_not_permitted_calls_total{kind="not_permitted",name="cards"} %d
+                    # TYPE http_client_requests_seconds summary
+                    http_client_requests_seconds_count{client_name="cards",status="500"} %d
+                    """.formatted(total, total);
+            recorder.readOtherWork("i1", PrometheusText.read(text, 10).measurements(), true);
+            log.advanceTo(log.step() + 1);
+        }
+
+        Period calls = Period.sum(log.readRecent()).select(WorkKind.OUTGOING);
+        assertThat(calls.get("the circuit breaker cards").errors()).isEqualTo(4);
+        assertThat(calls.get("cards").errors()).isEqualTo(4);
     }
 
     @Test

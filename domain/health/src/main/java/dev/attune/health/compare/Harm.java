@@ -107,6 +107,11 @@ public record Harm(
         return instances.isEmpty() ? figures : "on " + describeInstances() + ", " + figures;
     }
 
+    /** Works like {@link #describe}, for harm whose reference is the instances without the change. */
+    public String describeBeside() {
+        return describe().replace(" (before: ", " (baseline: ");
+    }
+
     private String describeOtherWork() {
         if (symptom == Symptom.SILENT)
             return "the " + kind.describe(subject) + " have stopped: none instead of about " + Math.round(before);

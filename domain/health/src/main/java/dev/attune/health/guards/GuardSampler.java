@@ -80,10 +80,7 @@ public final class GuardSampler {
         double seconds =
                 new RouteLatencies(query, metrics, both, 2 * INSTANCES_MAX, ends).estimateSeconds(instances, ends);
         // Without routes, only the plain mean is known.
-        return Double.isNaN(seconds)
-                ? sum(metrics.readSeconds(query::totals)::sum, instances, end)
-                        / sum(query.totals(metrics.timed())::count, instances, end)
-                : seconds;
+        return Double.isNaN(seconds) ? metrics.measureSeconds(query, instances, ends) : seconds;
     }
 
     /** Returns the events per second and instance. Instances without reports from before the window are left out. */

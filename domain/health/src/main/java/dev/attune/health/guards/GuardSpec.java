@@ -3,6 +3,7 @@ package dev.attune.health.guards;
 import dev.attune.health.verdict.Guard;
 import dev.attune.health.verdict.GuardVerdict;
 import dev.attune.health.verdict.Verdict;
+import dev.attune.health.work.Symptom;
 import dev.attune.signals.expression.Expression;
 import dev.attune.signals.series.PromQlTemplate;
 import dev.attune.signals.series.Selector;
@@ -64,6 +65,11 @@ public sealed interface GuardSpec {
 
             public double margin() {
                 return margin;
+            }
+
+            /** Returns the check that looks for a symptom. */
+            static Aspect of(Symptom symptom) {
+                return symptom == Symptom.FAILS ? ERRORS : symptom == Symptom.SLOWS ? LATENCY : THROUGHPUT;
             }
         }
 

@@ -4,7 +4,6 @@ import static dev.attune.health.work.WorkOutcome.ABANDONED;
 import static dev.attune.health.work.WorkOutcome.DONE;
 import static dev.attune.health.work.WorkOutcome.FAILED;
 import static dev.attune.health.work.WorkOutcome.REDIRECTED;
-import static dev.attune.health.work.WorkOutcome.REFUSED;
 import static dev.attune.health.work.WorkOutcome.UNAVAILABLE;
 import static dev.attune.health.work.WorkOutcome.UNKNOWN;
 
@@ -13,12 +12,14 @@ import dev.attune.health.work.Conventions;
 import dev.attune.health.work.WorkOutcome;
 import dev.attune.signals.series.Selector;
 import dev.attune.signals.series.SentMetrics;
+import dev.attune.signals.series.SignalQuery;
 import dev.attune.signals.series.StepTotals;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param all the counts of the requests, without probes
  * @param durations the sums of their durations; the same selector if that is a histogram
- * @param byRoute whether a {@link StageReviewer} compares the routes, so that the other guards need not stand in for it
+ * @param byRoute whether the routes are compared one by one, so that the test of all durations need not stand in for that
  */
 record HttpMetrics(Convention convention, Selector all, Selector durations, boolean byRoute) {
 
@@ -48,20 +49,6 @@ record HttpMetrics(Convention convention, Selector all, Selector durations, bool
         return all.where(convention.testFor(first, others));
     }
 
-    /** Returns all but the requests that their clients abandoned. */
-    Selector answered() {
-        return select(DONE, REDIRECTED, REFUSED, UNAVAILABLE, FAILED, UNKNOWN);
-    }
-
-    /** Returns the answered requests without 4xx responses, which are what a wrong path or credential produces. */
-    Selector accepted() {
-        return select(DONE, REDIRECTED, UNAVAILABLE, FAILED, UNKNOWN);
-    }
-
-    Selector failed() {
-        return select(UNAVAILABLE, FAILED);
-    }
-
     /** Returns the requests that are neither refused nor errors, which are often much faster than real work. */
     Selector timed() {
         return select(DONE, REDIRECTED, ABANDONED, UNKNOWN);
@@ -72,9 +59,16 @@ record HttpMetrics(Convention convention, Selector all, Selector durations, bool
         return read.apply(durations.where(timed().test())).scaleSums(convention.unitSeconds());
     }
 
-    /** Returns the responses that show that an instance works. */
-    Selector working() {
-        return select(DONE);
+    /** Returns the mean duration of the {@link #timed} requests of some instances; NaN without any. */
+    double measureSeconds(SignalQuery query, List<String> instances, long[] ends) {
+        StepTotals seconds = readSeconds(query::totals);
+        StepTotals requests = query.totals(timed());
+        return LongStream.of(ends)
+                        .mapToDouble(end -> seconds.sumAll(instances, end))
+                        .sum()
+                / LongStream.of(ends)
+                        .mapToDouble(end -> requests.countAll(instances, end))
+                        .sum();
     }
 
     HttpMetrics withRoutes() {
@@ -136,10 +130,15 @@ record HttpMetrics(Convention convention, Selector all, Selector durations, bool
     }
 
     /** Returns the counting guard that a check of HTTP errors stands for. Returns any other guard as it is. */
+    GuardSpec resolve(GuardSpec guard) {
+        return guard instanceof GuardSpec.Http http && http.aspect() == GuardSpec.Http.Aspect.ERRORS
+                ? new GuardSpec.Events(guard.guard(), select(UNAVAILABLE, FAILED), all, false)
+                : guard;
+    }
+
     static GuardSpec resolve(GuardSpec guard, SentMetrics sent) {
-        if (!(guard instanceof GuardSpec.Http http) || http.aspect() != GuardSpec.Http.Aspect.ERRORS) return guard;
-        return find(sent)
-                .<GuardSpec>map(metrics -> new GuardSpec.Events(guard.guard(), metrics.failed(), metrics.all, false))
-                .orElse(guard);
+        return guard instanceof GuardSpec.Http
+                ? find(sent).map(each -> each.resolve(guard)).orElse(guard)
+                : guard;
     }
 }

@@ -49,9 +49,9 @@ public record ImmediateChangeEvaluator(SignalQuery query, Facts facts, long chan
             if (unsent.isPresent()) {
                 verdicts.add(unsent.get());
             } else if (each instanceof GuardSpec.Http http) {
-                verdicts.add(new HttpGuardEvaluator(
-                                query, List.copyOf(query.instanceIds()), List.of(), change, Disturbances.NONE)
-                        .evaluate(http, HttpMetrics.find(sent).orElseThrow(), false));
+                var groups =
+                        new StageGroups(query, List.copyOf(query.instanceIds()), List.of(), change, Disturbances.NONE);
+                verdicts.add(DefaultGuards.evaluateAlone(groups, http, sent));
             } else if (each instanceof GuardSpec.Level level) {
                 verdicts.add(BeforeAfter.evaluate(
                         level.guard(), points(level.expression(), true), points(level.expression(), false)));

@@ -187,11 +187,6 @@ public record OtherWorkGuard(List<Result> results, Optional<Harm> sharedHarm, bo
         return guards.stream()
                 .anyMatch(each -> each instanceof GuardSpec.Http http
                         && http.guard().critical()
-                        && switch (symptom) {
-                            case FAILS -> http.aspect() == GuardSpec.Http.Aspect.ERRORS;
-                            case SLOWS -> http.aspect() == GuardSpec.Http.Aspect.LATENCY;
-                            case REJECTS, ABANDONED -> http.aspect() == GuardSpec.Http.Aspect.THROUGHPUT;
-                            default -> true;
-                        });
+                        && (symptom == Symptom.SILENT || http.aspect() == GuardSpec.Http.Aspect.of(symptom)));
     }
 }

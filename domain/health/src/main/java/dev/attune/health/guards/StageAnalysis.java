@@ -1,6 +1,5 @@
 package dev.attune.health.guards;
 
-import dev.attune.health.routes.TrafficHistory;
 import dev.attune.health.verdict.BeforeAfter;
 import dev.attune.health.verdict.GuardEvidence;
 import dev.attune.health.verdict.GuardVerdict;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates all guards of a rollout stage for one application. The canaries are compared with the baseline group, or with their own
@@ -63,18 +63,12 @@ public record StageAnalysis(
      */
     public StageVerdict evaluate(
             StageEvaluator evaluator, List<GuardSpec> guards, StageEvidence stage, Map<String, Double> earlier) {
-        SentMetrics sent = store.metricNames(nowMillis);
-        Optional<HttpMetrics> metrics = findHttpMetrics(guards, sent);
-        return evaluate(
-                evaluator,
-                guards,
-                stage,
-                earlier,
-                new Inputs(sent, metrics, metrics.flatMap(requests()::findRepair), false));
+        return review(evaluator, guards, stage, earlier, TrafficHistory.UNKNOWN, CanaryCondition.UNKNOWN)
+                .stage();
     }
 
     /**
-     * Like {@link #evaluate}, but the HTTP guards also compare each route, and the fleet with its state before the rollout. They also read the
+     * Like {@link #evaluate}, but the HTTP guards also compare the fleet with its state before the rollout. They also read the
      * canaries' readiness, their work in progress and their work other than requests.
      */
     public StageReview review(
@@ -105,32 +99,34 @@ public record StageAnalysis(
             TrafficHistory beforeRollout,
             boolean isIdle) {
         SentMetrics sent = store.metricNames(nowMillis);
-        HttpMetrics found = findHttpMetrics(guards, sent).orElse(null);
-        if (found == null
-                || guards.stream()
-                        .anyMatch(each -> each instanceof GuardSpec.Http
-                                && evaluateDropped(each, sent).isPresent()))
-            return StageReview.of(evaluate(evaluator, guards, stage, earlier));
-        TrafficReader reader = new TrafficReader(query(), found, sent);
-        boolean knowsRoutes = reader.knowsRoutes(requests());
-        HttpMetrics metrics = reader.hasRoutes() && knowsRoutes ? found.withRoutes() : found;
-        Inputs inputs = new Inputs(sent, Optional.of(metrics), requests().findRepair(metrics), isIdle);
-        StageReview review = StageReview.of(evaluate(evaluator, guards, stage, earlier, inputs));
-        StageReviewer reviewer = new StageReviewer(this, reader, beforeRollout, inputs.repair.isPresent(), isIdle);
+        Map<GuardSpec, GuardVerdict> unjudged = new LinkedHashMap<>();
+        for (GuardSpec guard : guards) evaluateDropped(guard, sent).ifPresent(each -> unjudged.put(guard, each));
+        boolean lacksSeries = unjudged.keySet().stream().anyMatch(StageAnalysis::isCritical);
         for (GuardSpec guard : guards)
-            if (guard instanceof GuardSpec.Http http)
-                review = reviewer.review(
+            GuardMetrics.evaluateUnsent(guard, sent).ifPresent(each -> unjudged.putIfAbsent(guard, each));
+        List<GuardSpec> judged =
+                guards.stream().filter(each -> !unjudged.containsKey(each)).toList();
+        DefaultGuards requests = judged.stream().anyMatch(GuardSpec.Http.class::isInstance)
+                ? new DefaultGuards(groups(change), HttpMetrics.find(sent).orElseThrow(), sent, isIdle)
+                : null;
+        StageReview review = StageReview.of(evaluateMeasured(evaluator, judged, stage, earlier, requests));
+        for (GuardSpec guard : judged)
+            if (requests != null && guard instanceof GuardSpec.Http http)
+                review = requests.review(
                         review,
                         http,
-                        guard.guard().critical() && stage.changedBeside().isEmpty());
-        return knowsRoutes ? review : mentionRoutes(review);
-    }
-
-    private StageReview mentionRoutes(StageReview review) {
-        StageVerdict stage = review.stage();
-        String reason = stage.reason() + "; routes were not compared: " + query().describeRouteLoss();
-        return new StageReview(
-                new StageVerdict(stage.verdict(), reason, stage.tiles()), review.concern(), review.charts());
+                        fleet.on(ComparisonSide.OTHER),
+                        beforeRollout,
+                        isCritical(guard) && stage.changedBeside().isEmpty());
+        StageVerdict verdict = review.stage();
+        // No other reason to wait is as lasting.
+        if (lacksSeries && verdict.verdict() == Verdict.INCONCLUSIVE && review.concern() == StageReview.Concern.NONE)
+            verdict = new StageVerdict(Verdict.OK, "", verdict.tiles());
+        for (Map.Entry<GuardSpec, GuardVerdict> each : unjudged.entrySet())
+            verdict = verdict.with(each.getValue(), isCritical(each.getKey()));
+        if (requests == null || requests.knowsRoutes()) return review.with(verdict);
+        String reason = verdict.reason() + "; routes were not compared: " + query().describeRouteLoss();
+        return review.with(new StageVerdict(verdict.verdict(), reason, verdict.tiles()));
     }
 
     private Optional<GuardVerdict> evaluateDropped(GuardSpec guard, SentMetrics sent) {
@@ -146,106 +142,34 @@ public record StageAnalysis(
         return HttpMetrics.find(sent)
                 .map(metrics -> new TrafficReader(query(), metrics, sent))
                 .map(reader -> TrafficHistory.of(
-                        reader.read(instances, requests().endsOfHistory()), reader.countStepsPerReport(instances)))
+                        reader.read(instances, groups(change).endsOfHistory()), reader.countStepsPerReport(instances)))
                 .orElse(TrafficHistory.UNKNOWN);
     }
 
-    private record Inputs(
-            SentMetrics sent, Optional<HttpMetrics> http, Optional<RepairDetector.Repair> repair, boolean isIdle) {
-        /** Returns whether a guard counts requests that are known not to hang. */
-        boolean isIdleFor(GuardSpec guard) {
-            return isIdle
-                    && guard instanceof GuardSpec.Events events
-                    && http.filter(each -> each.all().equals(events.exposure())).isPresent();
-        }
-    }
-
-    private static Optional<HttpMetrics> findHttpMetrics(List<GuardSpec> guards, SentMetrics sent) {
-        return guards.stream().anyMatch(GuardSpec.Http.class::isInstance) ? HttpMetrics.find(sent) : Optional.empty();
-    }
-
-    HttpGuardEvaluator requests() {
-        return new HttpGuardEvaluator(
-                query(), fleet.on(ComparisonSide.CANARY), fleet.on(ComparisonSide.BASELINE), change, disturbances);
-    }
-
-    private StageVerdict evaluate(
-            StageEvaluator evaluator,
-            List<GuardSpec> guards,
-            StageEvidence stage,
-            Map<String, Double> earlier,
-            Inputs inputs) {
-        Map<GuardSpec, GuardVerdict> dropped = new LinkedHashMap<>();
-        for (GuardSpec guard : guards) evaluateDropped(guard, inputs.sent).ifPresent(each -> dropped.put(guard, each));
-        StageVerdict verdict = evaluateComplete(
-                evaluator,
-                guards.stream().filter(each -> !dropped.containsKey(each)).toList(),
-                stage,
-                earlier,
-                inputs);
-        // No other reason to wait is as lasting.
-        if (verdict.verdict() == Verdict.INCONCLUSIVE
-                && dropped.keySet().stream().anyMatch(StageAnalysis::isCritical))
-            verdict = new StageVerdict(Verdict.OK, "", verdict.tiles());
-        for (Map.Entry<GuardSpec, GuardVerdict> each : dropped.entrySet())
-            verdict = verdict.with(each.getValue(), isCritical(each.getKey()));
-        return verdict;
+    private StageGroups groups(StageReadings.Change seen) {
+        return new StageGroups(
+                query(), fleet.on(ComparisonSide.CANARY), fleet.on(ComparisonSide.BASELINE), seen, disturbances);
     }
 
     private static boolean isCritical(GuardSpec guard) {
         return guard.guard().critical();
     }
 
-    private StageVerdict evaluateComplete(
-            StageEvaluator evaluator,
-            List<GuardSpec> guards,
-            StageEvidence stage,
-            Map<String, Double> earlier,
-            Inputs inputs) {
-        SentMetrics sent = inputs.sent;
-        Optional<RepairDetector.Repair> repair = inputs.repair;
-        List<GuardSpec> excused = guards.stream()
-                .filter(each -> repair.isPresent() && repair.get().excuses(each))
-                .filter(each ->
-                        requests().checkLimit(each, inputs.http.orElseThrow()).isEmpty())
-                .toList();
-        List<GuardSpec> measured = guards.stream()
-                .filter(each -> !excused.contains(each))
-                .filter(each -> GuardMetrics.evaluateUnsent(each, sent).isEmpty())
-                .map(each -> HttpMetrics.resolve(each, sent))
-                .toList();
-        StageVerdict verdict = evaluateMeasured(evaluator, measured, stage, earlier, inputs);
-        for (GuardSpec guard : excused)
-            verdict = verdict.with(repair.orElseThrow().pass(guard.guard()), false);
-        for (GuardSpec guard : measured) {
-            if (!(guard instanceof GuardSpec.Http http)) continue;
-            GuardVerdict result = requests().evaluate(http, inputs.http.orElseThrow(), inputs.isIdle);
-            boolean isPastLimit = guard.limitsLatency() && result.verdict() == Verdict.FAST_FAIL;
-            verdict = verdict.with(
-                    result,
-                    isPastLimit
-                            || (guard.guard().critical()
-                                    && stage.changedBeside().isEmpty()));
-        }
-        for (GuardSpec guard : guards) {
-            Optional<GuardVerdict> unsent = GuardMetrics.evaluateUnsent(guard, sent);
-            if (unsent.isPresent())
-                verdict = verdict.with(unsent.get(), guard.guard().critical());
-        }
-        return verdict;
-    }
-
+    /** @param requests null without a guard of HTTP requests */
     private StageVerdict evaluateMeasured(
             StageEvaluator evaluator,
             List<GuardSpec> guards,
             StageEvidence stage,
             Map<String, Double> earlier,
-            Inputs inputs) {
+            @Nullable DefaultGuards requests) {
         boolean hasBaseline = !fleet.on(ComparisonSide.BASELINE).isEmpty();
         List<GuardEvidence> compared = new ArrayList<>();
         List<GuardSpec.Level> uncompared = new ArrayList<>();
         String stalled = "";
-        for (GuardSpec guard : guards) {
+        for (GuardSpec named : guards) {
+            GuardSpec guard = requests != null && named instanceof GuardSpec.Http http
+                    ? requests.resolve(http).orElse(named)
+                    : named;
             if (guard instanceof GuardSpec.Level level && !hasBaseline) {
                 uncompared.add(level);
                 continue;
@@ -260,7 +184,9 @@ public record StageAnalysis(
                     .read(guard, earlier.getOrDefault(guard.guard().name(), 0.0), nowMillis);
             if (evidence.isEmpty()) continue;
             compared.add(evidence.get());
-            if (guard.guard().critical() && !inputs.isIdleFor(guard) && hasStalled(guard, evidence.get()))
+            if (isCritical(guard)
+                    && !(requests != null && requests.isIdleFor(guard))
+                    && hasStalled(guard, evidence.get()))
                 stalled = guard.guard().name();
         }
         StageVerdict verdict = evaluator.evaluate(new StageEvidence(
@@ -282,11 +208,11 @@ public record StageAnalysis(
     }
 
     private boolean hasStalled(GuardSpec guard, GuardEvidence evidence) {
-        StallDetector detector = new StallDetector(query(), fleet, change.seenBy(guard, store.steps()));
+
         if (evidence instanceof GuardEvidence.Levels levels)
-            return detector.hasStalled(levels, pointMillis(guard, store.steps()));
+            return StallDetector.hasStalled(levels, pointMillis(guard, store.steps()));
         Selector total = guard instanceof GuardSpec.Events events ? events.exposure() : null;
-        return total != null && detector.hasStalled(total);
+        return total != null && new StallDetector(groups(change)).hasStalled(total);
     }
 
     private GuardVerdict compareWithHistory(GuardSpec.Level level) {

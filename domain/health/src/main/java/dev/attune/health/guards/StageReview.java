@@ -1,6 +1,7 @@
 package dev.attune.health.guards;
 
 import dev.attune.health.guards.GuardSampler.GroupValues;
+import dev.attune.health.verdict.GuardVerdict;
 import dev.attune.health.verdict.StageVerdict;
 import java.util.Collections;
 import java.util.List;
@@ -24,12 +25,8 @@ public record StageReview(StageVerdict stage, Concern concern, Map<String, Chart
         DOUBTFUL
     }
 
-    /**
-     * The mean duration of a route in seconds, or else its successes per second and instance.
-     *
-     * @param limit where the margin ends; NaN if it is no fixed value
-     */
-    public record Chart(String route, boolean isDuration, double limit, List<GroupValues> points) {}
+    /** The mean duration of a route in seconds, or else its successes per second and instance. */
+    public record Chart(String route, boolean isDuration, List<GroupValues> points) {}
 
     public StageReview {
         charts = Collections.unmodifiableMap(new TreeMap<>(charts));
@@ -38,5 +35,24 @@ public record StageReview(StageVerdict stage, Concern concern, Map<String, Chart
     /** Returns a verdict to which the comparison adds nothing. */
     public static StageReview of(StageVerdict stage) {
         return new StageReview(stage, Concern.NONE, Map.of());
+    }
+
+    /** Returns this review with another verdict. */
+    public StageReview with(StageVerdict other) {
+        return new StageReview(other, concern, charts);
+    }
+
+    /** Replaces the result of a guard by a worse one. */
+    StageReview overrule(GuardVerdict tile, Concern other, Chart chart, boolean isEnforced) {
+        List<GuardVerdict> tiles = stage.tiles().stream()
+                .map(each -> each.guard().equals(tile.guard()) ? tile.withEvidence(each.evidence()) : each)
+                .toList();
+        Map<String, Chart> all = new TreeMap<>(charts);
+        all.put(tile.guard(), chart);
+        int order = tile.verdict().compareTo(stage.verdict());
+        return isEnforced && (order > 0 || (order == 0 && other.compareTo(concern) > 0))
+                ? new StageReview(
+                        new StageVerdict(tile.verdict(), tile.guard() + ": " + tile.reason(), tiles), other, all)
+                : new StageReview(new StageVerdict(stage.verdict(), stage.reason(), tiles), concern, all);
     }
 }

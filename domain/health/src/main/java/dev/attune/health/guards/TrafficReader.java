@@ -58,7 +58,7 @@ final class TrafficReader {
     }
 
     /** Returns false if the routes of the canaries were dropped, or those of their reference: the baseline, or else their history. */
-    boolean knowsRoutes(HttpGuardEvaluator comparison) {
+    boolean knowsRoutes(StageGroups comparison) {
         long[] ends = comparison.endsAfter();
         return knowsRoutes(comparison.canaries(), ends)
                 && (comparison.baseline().isEmpty()
@@ -77,6 +77,11 @@ final class TrafficReader {
                 STEPS_PER_REPORT_MAX,
                 query.steps()
                         .count(all.intervalMillis(instances) - query.steps().millis() / 4));
+    }
+
+    int countStepsOfTwoReports(List<String> instances) {
+        return (int) query.steps()
+                .at(2 * all.intervalMillis(instances) + query.steps().millis() / 2);
     }
 
     /** Returns the steps that end at these times, of the instances with routes if there are any. An instance counts from its first report on. */

@@ -25,4 +25,8 @@ public record GuardVerdict(
     public static GuardVerdict of(Guard guard, Verdict verdict, double change, int points, String reason) {
         return new GuardVerdict(guard.name(), verdict, change, Double.NaN, Double.NaN, Double.NaN, points, reason);
     }
+
+    public GuardVerdict withEvidence(double other) {
+        return new GuardVerdict(guard, verdict, change, lower, upper, other, points, reason);
+    }
 }

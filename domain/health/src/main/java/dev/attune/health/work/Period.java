@@ -99,6 +99,22 @@ public record Period(
         return sum.withOthers(others);
     }
 
+    /** Returns the work of two groups of instances in the same steps. */
+    public Period plus(Period beside) {
+        Period sum = sum(List.of(this, beside));
+        return new Period(
+                steps,
+                sum.exposure,
+                sum.total,
+                sum.operations,
+                sum.knowsOperations,
+                sum.instances,
+                sum.states,
+                Map.of(),
+                sum.incomplete,
+                sum.others);
+    }
+
     /** Returns this period with these periods of other work. */
     public Period withOthers(Map<WorkKind, Period> kinds) {
         return new Period(

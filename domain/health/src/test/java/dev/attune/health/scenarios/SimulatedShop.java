@@ -8,7 +8,7 @@ import dev.attune.health.guards.GuardSpec;
 import dev.attune.health.guards.StageAnalysis;
 import dev.attune.health.guards.StageReadings;
 import dev.attune.health.guards.StageReview;
-import dev.attune.health.routes.TrafficHistory;
+import dev.attune.health.guards.TrafficHistory;
 import dev.attune.health.scenarios.ShopSecond.Flow;
 import dev.attune.health.verdict.NewErrors;
 import dev.attune.health.verdict.StageEvaluator;

@@ -9,7 +9,7 @@ import dev.attune.health.guards.GuardMetrics;
 import dev.attune.health.guards.StageAnalysis;
 import dev.attune.health.guards.StageReadings;
 import dev.attune.health.guards.StageReview;
-import dev.attune.health.routes.TrafficHistory;
+import dev.attune.health.guards.TrafficHistory;
 import dev.attune.health.verdict.StageEvaluator;
 import dev.attune.health.verdict.StageEvidence;
 import dev.attune.health.work.Conventions;

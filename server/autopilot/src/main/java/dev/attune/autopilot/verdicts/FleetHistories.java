@@ -5,7 +5,7 @@ import dev.attune.config.instance.InstanceScope;
 import dev.attune.health.guards.CanaryCondition;
 import dev.attune.health.guards.StageAnalysis;
 import dev.attune.health.guards.StageReadings.Change;
-import dev.attune.health.routes.TrafficHistory;
+import dev.attune.health.guards.TrafficHistory;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.services.autopilot.TrafficSource;

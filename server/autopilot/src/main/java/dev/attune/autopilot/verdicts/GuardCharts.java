@@ -94,7 +94,7 @@ final class GuardCharts {
         return new StageAssessment.Metric(
                 chart.isDuration() ? "http:latency" : "http:throughput",
                 "ratio",
-                round(chart.limit()),
+                null,
                 null,
                 chart.isDuration() ? "seconds" : "per-second",
                 toPoints(chart.points()),

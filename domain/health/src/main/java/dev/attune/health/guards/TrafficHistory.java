@@ -1,10 +1,15 @@
-package dev.attune.health.routes;
+package dev.attune.health.guards;
 
 import dev.attune.health.work.Period;
+import dev.attune.health.work.Reference;
 import dev.attune.health.work.Slowdown;
+import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
+import dev.attune.signals.statistic.Moments;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToDoubleBiFunction;
+import java.util.stream.IntStream;
 
 /**
  * How a group of instances did before a change.
@@ -34,6 +39,21 @@ public record TrafficHistory(Period usual, Period latest) {
 
     public boolean isKnown() {
         return usual.total().all() > 0;
+    }
+
+    Reference toReference(int stepsPerReport) {
+        return new Reference(0, usual, latest, Double.NaN, stepsPerReport, false, false);
+    }
+
+    /** Returns the median ratio of two groups over their minutes, which an incident of one hardly moves; NaN if none has one. */
+    static double estimateRatio(List<Period> own, List<Period> others, ToDoubleBiFunction<Period, Period> ratio) {
+        double[] minutes = IntStream.iterate(own.size(), end -> end > 0, end -> end - TrafficLog.MINUTE_STEPS)
+                .mapToDouble(end -> ratio.applyAsDouble(
+                        Period.sumNewest(own.subList(0, end), TrafficLog.MINUTE_STEPS),
+                        Period.sumNewest(others.subList(0, end), TrafficLog.MINUTE_STEPS)))
+                .filter(each -> Double.isFinite(each) && each > 0)
+                .toArray();
+        return minutes.length == 0 ? Double.NaN : Moments.median(minutes);
     }
 
     boolean endsInIncident() {

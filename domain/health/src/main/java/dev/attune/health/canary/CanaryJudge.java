@@ -1,11 +1,8 @@
 package dev.attune.health.canary;
 
-import dev.attune.health.compare.Harm;
 import dev.attune.health.guards.GuardSpec;
-import dev.attune.health.guards.OtherWorkGuard;
 import dev.attune.health.guards.StageReview;
 import dev.attune.health.verdict.Guard;
-import dev.attune.health.verdict.GuardVerdict;
 import dev.attune.health.verdict.Verdict;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.TrafficLog;
@@ -14,7 +11,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,17 +33,30 @@ public final class CanaryJudge {
                     Stream.of(new GuardSpec.NewErrors(Guard.critical("new-errors", Guard.Worse.UP, 0.05))))
             .toList();
 
-    private static final String ERRORS = "errors";
-    private static final Set<String> MEASURING_GUARDS = Set.of(ERRORS, "latency");
-    // A change that a guard measures, but cannot prove, from which a quiet stage keeps its time.
-    private static final double SUSPICIOUS_RISE = 0.5;
-    private static final double SUSPICIOUS_FALL = -0.8;
-    private static final double SMALL_RISE = 0.2;
+    /** The first row that applies decides. Without one, the test ends without a verdict. */
+    private static final List<Row> TABLE = List.of(
+            new Row(When.ALWAYS, Judgement.DOUBT, CanaryRule::findFailedGuard),
+            new Row(When.ALWAYS, Judgement.DOUBT, CanaryRule::findOnOthers),
+            new Row(When.ALWAYS, Judgement.DOUBT, CanaryRule::findLastingFailures),
+            new Row(When.GUARDS_PASS, Judgement.DOUBT, CanaryRule::findReturnedFailures),
+            new Row(When.GUARDS_PASS, Judgement.WAITING, CanaryRule::findFaintFailures),
+            new Row(When.GUARDS_PASS, Judgement.NOT_JUDGED, CanaryRule::findMissingStatus),
+            Row.of(When.GUARDS_PASS, Judgement.PASSED, _ -> true),
+            new Row(When.ALWAYS, Judgement.NOT_JUDGED, CanaryRule::findInvisibility),
+            Row.of(When.ALWAYS, Judgement.WAITING, each -> !each.mayEnd()),
+            new Row(When.OPEN, Judgement.DOUBT, CanaryRule::findExcessFailures),
+            new Row(When.OPEN, Judgement.DOUBT, CanaryRule::findReturnedFailures),
+            new Row(When.OPEN, Judgement.IDLE, CanaryRule::findIdleness),
+            Row.of(When.OPEN, Judgement.WAITING, each -> !each.isOverdue() && each.hasDoubt()),
+            new Row(When.OPEN, Judgement.DOUBT, CanaryRule::findLastingHarm),
+            new Row(When.OPEN, Judgement.PASSED, CanaryRule::findCleanLog),
+            Row.of(When.OPEN, Judgement.UNTESTED, CanaryRule::isEarlierFailureOpen));
 
     private final Reference reference;
-    private @Nullable Visibility visibility;
-    private boolean isOnlyLog;
-    private @Nullable Failure failure;
+    private CanaryRule.@Nullable FirstLook look;
+    private CanaryRule.Failure failure = CanaryRule.Failure.NONE;
+    // Whether gross harm began with the value, on the canaries alone.
+    private boolean isPrompt;
 
     /** A result with its figures, or with what is missing. */
     public record Decision(Judgement result, String reason) {}
@@ -60,13 +71,21 @@ public final class CanaryJudge {
     public record Stage(
             Set<String> canaries, long changedStep, boolean hasHistory, boolean isOverdue, boolean mayReplace) {}
 
-    /**
-     * A failed test.
-     *
-     * @param guards those that measured errors or slowness
-     * @param isPrompt whether gross harm began with the value, on the canaries alone
-     */
-    private record Failure(String reason, Set<String> canaries, Set<String> guards, boolean isPrompt) {}
+    private enum When {
+        ALWAYS,
+        GUARDS_PASS,
+        /** The guards neither pass nor fail, and the test has had its time. */
+        OPEN
+    }
+
+    /** @param finding returns the reason if the row applies */
+    private record Row(When when, Judgement result, Function<CanaryRule, Optional<String>> finding) {
+        /** Returns a row whose reason is that of the guards. */
+        static Row of(When when, Judgement result, Predicate<CanaryRule> condition) {
+            return new Row(
+                    when, result, each -> Optional.of(each).filter(condition).map(CanaryRule::reason));
+        }
+    }
 
     /** @param startStep when the first test began. The log may already show its effect */
     public CanaryJudge(TrafficLog log, long startStep) {
@@ -75,91 +94,21 @@ public final class CanaryJudge {
 
     /** Decides a test from the guards' review. Must be called once in each step. */
     public Decision decide(StageReview review, TrafficLog log, Stage stage) {
-        CanaryRule rule = new CanaryRule(reference, log, stage.canaries, stage.changedStep);
         // Only the first look counts, because a harmful value can end the requests.
-        if (visibility == null && stage.hasHistory) {
-            visibility = Visibility.of(log);
-            isOnlyLog = Visibility.isOnlyLog(log);
+        if (look == null && stage.hasHistory)
+            look = new CanaryRule.FirstLook(Visibility.of(log), Visibility.isOnlyLog(log));
+        CanaryRule rule = new CanaryRule(reference, log, stage, review, look, failure);
+        for (Row row : TABLE) {
+            if (row.when == When.GUARDS_PASS && review.stage().verdict() != Verdict.OK) continue;
+            String reason = row.finding.apply(rule).orElse(null);
+            if (reason == null) continue;
+            if (row.result == Judgement.DOUBT) {
+                failure = rule.toFailure(reason);
+                isPrompt = row.when == When.ALWAYS && rule.isPromptAndConfined();
+            }
+            return new Decision(row.result, reason);
         }
-        String reason = review.stage().reason();
-        if (review.stage().verdict().rollsBack()
-                || review.concern() == StageReview.Concern.DOUBTFUL
-                || (review.concern() == StageReview.Concern.VANISHING && rule.hangs()))
-            return fail(new Failure(reason, stage.canaries, listFailedGuards(review), rule.isPromptAndConfined()));
-        Optional<String> shared = rule.findOnOthers().map(each -> "on the other instances, " + each.describe());
-        if (shared.isPresent()) return fail(new Failure(shared.get(), stage.canaries, Set.of(), false));
-        Optional<String> failures = rule.findLastingFailures().map(Harm::describe);
-        if (failures.isPresent())
-            return fail(new Failure(failures.get(), stage.canaries, Set.of(ERRORS), rule.isPromptAndConfined()));
-        if (review.stage().verdict() == Verdict.OK)
-            return rule.lacksStatus()
-                    ? new Decision(
-                            Judgement.NOT_JUDGED,
-                            "the metric of the requests has no HTTP status, so failures are invisible")
-                    : new Decision(Judgement.PASSED, reason);
-        if (visibility != null && visibility != Visibility.CANARY)
-            return new Decision(Judgement.NOT_JUDGED, "it " + visibility.describeGap());
-        return decideOpen(review, rule, stage, log.step() - stage.changedStep);
-    }
-
-    /** Decides a test that the guards leave open. */
-    private Decision decideOpen(StageReview review, CanaryRule rule, Stage stage, long steps) {
-        String reason = review.stage().reason();
-        boolean isIdle = stage.mayReplace && rule.needsReplacement();
-        // The value arrives in the middle of a step, so guards that lack only time pass in the next one.
-        boolean lacksOnlyTime = !review.stage().tiles().isEmpty()
-                && listOpenGuards(review).findAny().isEmpty();
-        boolean endsQuietly =
-                steps >= CanaryRule.STAGE_STEPS + (lacksOnlyTime ? 1 : 0) && stage.hasHistory && rule.isQuiet();
-        if (!isIdle && !endsQuietly && !stage.isOverdue) return new Decision(Judgement.WAITING, reason);
-
-        Optional<String> errors = rule.findExcessFailures();
-        if (errors.isPresent()) return fail(new Failure(errors.get(), stage.canaries, Set.of(ERRORS), false));
-        if (isIdle) return new Decision(Judgement.IDLE, "has no work");
-        if (!stage.isOverdue && hasDoubt(review, rule)) return new Decision(Judgement.WAITING, reason);
-        Optional<String> harm = rule.findOnCanaries()
-                .map(Harm::describe)
-                .or(() -> Optional.of(reason).filter(any -> review.concern() == StageReview.Concern.VANISHING))
-                .or(() -> rule.findOnAll().map(each -> "on all instances together, " + each.describe()));
-        if (harm.isPresent()) return fail(new Failure(harm.get(), stage.canaries, Set.of(), false));
-        if (isOnlyLog && review.stage().verdict() == Verdict.INCONCLUSIVE && !hasDoubt(review, rule))
-            return new Decision(Judgement.PASSED, "the canary kept running, and logged no new error");
-        return new Decision(isEarlierFailureOpen(review) ? Judgement.UNTESTED : Judgement.NOT_JUDGED, reason);
-    }
-
-    private boolean hasDoubt(StageReview review, CanaryRule rule) {
-        // A guard has a chart if a route or the whole fleet looks worse.
-        return review.concern() != StageReview.Concern.NONE
-                || !review.charts().isEmpty()
-                || rule.looksHarmed()
-                || listOpenGuards(review).anyMatch(OtherWorkGuard::isOwn)
-                || isEarlierFailureOpen(review)
-                || listOpenGuards(review)
-                        .anyMatch(each ->
-                                each.change() > SUSPICIOUS_RISE || (each.change() < SUSPICIOUS_FALL && !rule.isIdle()));
-    }
-
-    /** Errors or slowness that have failed one test must be seen to be absent in the next. */
-    private boolean isEarlierFailureOpen(StageReview review) {
-        Set<String> failed = failure == null ? Set.of() : failure.guards;
-        return listOpenGuards(review).anyMatch(each -> failed.contains(each.guard()) && !(each.change() < SMALL_RISE));
-    }
-
-    private static Stream<GuardVerdict> listOpenGuards(StageReview review) {
-        return review.stage().tiles().stream().filter(each -> each.verdict() != Verdict.OK);
-    }
-
-    private static Set<String> listFailedGuards(StageReview review) {
-        return listOpenGuards(review)
-                .filter(each -> each.verdict().rollsBack()
-                        && (MEASURING_GUARDS.contains(each.guard()) || OtherWorkGuard.isOwn(each)))
-                .map(GuardVerdict::guard)
-                .collect(Collectors.toSet());
-    }
-
-    private Decision fail(Failure found) {
-        failure = found;
-        return new Decision(Judgement.DOUBT, found.reason);
+        return new Decision(Judgement.NOT_JUDGED, rule.reason());
     }
 
     /**
@@ -171,11 +120,9 @@ public final class CanaryJudge {
         RecoveryWait wait = new RecoveryWait(reference, log.readSince(withdrawnStep + 1));
         if (!wait.isDue()) return new Decision(Judgement.WAITING, "the instances report for half a minute first");
         Optional<String> own = wait.findOnTested(tested);
-        Failure last = failure;
-        if (last != null && last.isPrompt) {
-            if (own.isEmpty() && wait.haveSucceeded(last.canaries)) return new Decision(Judgement.FAILED, last.reason);
-            failure = new Failure(last.reason, last.canaries, last.guards, false);
-        }
+        if (isPrompt && own.isEmpty() && wait.haveSucceeded(failure.canaries()))
+            return new Decision(Judgement.FAILED, failure.reason());
+        isPrompt = false;
         Optional<String> obstacle = own.or(wait::findOnOthers).or(wait::findRestart);
         if (log.step() - withdrawnStep >= CanaryRule.RECOVERY_STEPS)
             return new Decision(Judgement.UNTESTED, obstacle.orElse(""));

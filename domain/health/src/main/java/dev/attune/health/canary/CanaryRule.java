@@ -5,26 +5,32 @@ import dev.attune.health.compare.Comparison;
 import dev.attune.health.compare.Found;
 import dev.attune.health.compare.Harm;
 import dev.attune.health.compare.Observed;
+import dev.attune.health.compare.Proof;
 import dev.attune.health.compare.Thresholds;
 import dev.attune.health.guards.CanaryCondition;
+import dev.attune.health.guards.OtherWorkGuard;
+import dev.attune.health.guards.StageReview;
+import dev.attune.health.guards.StageReview.Concern;
+import dev.attune.health.verdict.GuardVerdict;
+import dev.attune.health.verdict.Verdict;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
-import dev.attune.health.work.Work;
 import dev.attune.health.work.WorkKind;
-import dev.attune.health.work.WorkProgress;
-import dev.attune.signals.statistic.ExactShares;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** What the work of one test shows beyond the guards, at one moment. It compares the canaries and their application with the past. */
+/** What one test shows at one moment, for the table of the {@link CanaryJudge}. A finding is returned in words. */
 public final class CanaryRule {
     /** A canary has a value for at least 90 seconds. */
     public static final int STAGE_STEPS = 9;
@@ -40,8 +46,11 @@ public final class CanaryRule {
     // Two reports every 15 seconds. Slower ones do not show when harm began.
     private static final int PROMPT_STEPS_MAX = 3;
     private static final int PROMPT_WORK_MIN = 10;
-    private static final int FAILURES_MIN = 2;
-    private static final double CHANCE_MAX = 0.01;
+    private static final String ERRORS = "errors";
+    // A change that a guard measures, but cannot prove, from which a quiet stage keeps its time.
+    private static final double SUSPICIOUS_RISE = 0.5;
+    private static final double SUSPICIOUS_FALL = -0.8;
+    private static final double SMALL_RISE = 0.2;
     // With more work in a stage, the guards may still reach a verdict.
     private static final int QUIET_WORK_MAX = 200;
     // With less work, a canary whose callers have left has not tested the value.
@@ -50,26 +59,166 @@ public final class CanaryRule {
     private final Reference reference;
     private final TrafficLog log;
     private final Set<String> canaries;
-    private final long changedStep;
+
     private final List<Period> steps;
     private final Period all;
     private final List<String> others;
+    private final CanaryJudge.Stage stage;
+    private final StageReview review;
+    private final @Nullable FirstLook look;
+    private final Failure earlier;
 
-    /** The log retains the steps of a test only if one is created in each step. */
-    CanaryRule(Reference reference, TrafficLog log, Set<String> canaries, long changedStep) {
+    /** What the metrics could show when the first test began. */
+    record FirstLook(Visibility visibility, boolean isOnlyLog) {}
+
+    /**
+     * A failed test.
+     *
+     * @param guards those that measured errors or slowness
+     * @param failing the work of its canaries, if more of it failed than elsewhere
+     */
+    record Failure(String reason, Set<String> canaries, Set<String> guards, Period failing) {
+        static final Failure NONE = new Failure("", Set.of(), Set.of(), Period.NONE);
+    }
+
+    /**
+     * The log retains the steps of a test only if one is created in each step.
+     *
+     * @param reference the time before the first test
+     * @param look null while the leader has too few metrics
+     */
+    CanaryRule(
+            Reference reference,
+            TrafficLog log,
+            CanaryJudge.Stage stage,
+            StageReview review,
+            @Nullable FirstLook look,
+            Failure earlier) {
         this.reference = reference;
         this.log = log;
-        this.canaries = canaries;
-        this.changedStep = changedStep;
-        steps = log.readSince(changedStep + 1);
+        this.stage = stage;
+        this.review = review;
+        this.look = look;
+        this.earlier = earlier;
+        canaries = stage.canaries();
+        steps = log.readSince(stage.changedStep() + 1);
         all = Period.sum(steps);
         others = all.instances().names().stream()
                 .filter(each -> !canaries.contains(each))
                 .toList();
     }
 
-    /** Returns the harm to the canaries by the bake time's rule. */
-    Optional<Harm> findOnCanaries() {
+    String reason() {
+        return review.stage().reason();
+    }
+
+    boolean isOverdue() {
+        return stage.isOverdue();
+    }
+
+    Optional<String> findFailedGuard() {
+        return Optional.of(reason())
+                .filter(_ -> review.stage().verdict().rollsBack()
+                        || review.concern() == Concern.DOUBTFUL
+                        || (review.concern() == Concern.VANISHING && isStuck(sumRecent())));
+    }
+
+    Failure toFailure(String reason) {
+        Set<String> guards = listOpenGuards()
+                .filter(each -> each.verdict().rollsBack()
+                        && (Set.of(ERRORS, "latency").contains(each.guard()) || OtherWorkGuard.isOwn(each)))
+                .map(GuardVerdict::guard)
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (findExcessFailures().isPresent()) guards.add(ERRORS);
+        return new Failure(
+                reason,
+                canaries,
+                guards,
+                findFailures(all, Thresholds.FAINT).isPresent() ? all.limitTo(canaries) : Period.NONE);
+    }
+
+    private Stream<GuardVerdict> listOpenGuards() {
+        return review.stage().tiles().stream().filter(each -> each.verdict() != Verdict.OK);
+    }
+
+    Optional<String> findInvisibility() {
+        return Optional.ofNullable(look)
+                .filter(each -> each.visibility != Visibility.CANARY)
+                .map(each -> "it " + each.visibility.describeGap());
+    }
+
+    Optional<String> findCleanLog() {
+        return Optional.of("the canary kept running, and logged no new error")
+                .filter(_ -> look != null
+                        && look.isOnlyLog
+                        && review.stage().verdict() == Verdict.INCONCLUSIVE
+                        && !hasDoubt());
+    }
+
+    /** Returns whether a test that the guards leave open has had its time. */
+    boolean mayEnd() {
+        // The value arrives in the middle of a step, so guards that lack only time pass in the next one.
+        boolean lacksOnlyTime =
+                !review.stage().tiles().isEmpty() && listOpenGuards().findAny().isEmpty();
+        return stage.isOverdue()
+                || findIdleness().isPresent()
+                || (log.step() - stage.changedStep() >= STAGE_STEPS + (lacksOnlyTime ? 1 : 0)
+                        && stage.hasHistory()
+                        && isQuiet());
+    }
+
+    boolean hasDoubt() {
+        // A guard has a chart if a route or the whole fleet looks worse.
+        return review.concern() != Concern.NONE
+                || !review.charts().isEmpty()
+                || findGross(canaries, all).isPresent()
+                || isEarlierFailureOpen()
+                || findFaintFailures().isPresent()
+                || listOpenGuards()
+                        .anyMatch(each -> OtherWorkGuard.isOwn(each)
+                                || each.change() > SUSPICIOUS_RISE
+                                || (each.change() < SUSPICIOUS_FALL && !isIdle()));
+    }
+
+    /** Errors or slowness that have failed one test must be seen to be absent in the next. */
+    boolean isEarlierFailureOpen() {
+        return listOpenGuards()
+                .anyMatch(each -> earlier.guards.contains(each.guard()) && !(each.change() < SMALL_RISE));
+    }
+
+    /** Returns a reason to wait while the failures of the first test are too rare to be missed yet. */
+    Optional<String> findFaintFailures() {
+        return Optional.of("the failures of the first test are not ruled out yet")
+                .filter(_ -> !stage.isOverdue() && mayFailAsBefore());
+    }
+
+    /** Returns failures like those of the first test. Their return needs less evidence than they did. */
+    Optional<String> findReturnedFailures() {
+        return findFailures(all, Thresholds.FAINT)
+                .filter(_ -> mayFailAsBefore())
+                .map(Harm::describeBeside);
+    }
+
+    private boolean mayFailAsBefore() {
+        Observed first = Observed.beside(earlier.canaries, List.of(earlier.failing), List.of(all.limitTo(canaries)));
+        return earlier.failing.isHeard()
+                && Comparison.findClearest(first, reference.withUsual(Period.NONE), Thresholds.FAINT.with(Proof.EXACT))
+                        .isEmpty();
+    }
+
+    /** Returns what the bake time would find on the canaries or on the whole application, as through a database that its instances share. */
+    Optional<String> findLastingHarm() {
+        return findOnCanaries()
+                .map(Harm::describe)
+                .or(() -> Optional.of(reason()).filter(_ -> review.concern() == Concern.VANISHING))
+                .or(() -> new HarmRule(reference, steps)
+                        .find(log.errors())
+                        .map(Found::harm)
+                        .filter(each -> !each.mayBeHarmless())
+                        .map(each -> "on all instances together, " + each.describe()));
+    }
+
+    private Optional<Harm> findOnCanaries() {
         Reference own = reference.limitTo(each -> each.limitTo(canaries));
         // An instance that has just started is compared with its predecessors.
         if (!own.coversAnyKind())
@@ -88,25 +237,18 @@ public final class CanaryRule {
         return !(2 * recent.total().meanSeconds() > harm.after());
     }
 
-    /** Returns the harm to the whole application by the bake time's rule, as through a database that its instances share. */
-    Optional<Harm> findOnAll() {
-        return new HarmRule(reference, steps)
-                .find(log.errors())
-                .map(Found::harm)
-                .filter(each -> !each.mayBeHarmless());
-    }
-
     /** Returns gross harm that the instances without the value have had in each of their last reports. */
-    Optional<Harm> findOnOthers() {
-        return findLasting(this::findOnOthers);
+    Optional<String> findOnOthers() {
+        return findLasting(this::findOnOthers).map(each -> "on the other instances, " + each.describe());
     }
 
     /** Returns gross failures that the canaries have had in each of their last reports. After earlier bursts, the guards need minutes for them. */
-    Optional<Harm> findLastingFailures() {
+    Optional<String> findLastingFailures() {
 
         return findLasting(period -> findGross(canaries, period)
                         .filter(each -> each.symptom() == Symptom.FAILS && each.kind() == WorkKind.REQUESTS))
-                .filter(any -> findExcessFailures().isPresent());
+                .filter(_ -> findExcessFailures().isPresent())
+                .map(Harm::describe);
     }
 
     private Optional<Harm> findLasting(Function<Period, Optional<Harm>> rule) {
@@ -144,29 +286,26 @@ public final class CanaryRule {
         Period last = Period.sumNewest(steps, perReport);
         return findGross(canaries, first)
                         .filter(each ->
-                                each.count() >= PROMPT_WORK_MIN || each.symptom() == Symptom.UNREADY || hangs(first))
+                                each.count() >= PROMPT_WORK_MIN || each.symptom() == Symptom.UNREADY || isStuck(first))
                         .isPresent()
                 && (findGross(canaries, last).isPresent() || countWork(last) < PROMPT_WORK_MIN)
                 && findGross(others, all).isEmpty();
     }
 
-    /** Returns whether work is stuck on the canaries. */
-    boolean hangs() {
-        return hangs(Period.sumNewest(steps, LASTING_REPORTS * reference.stepsPerReport()));
+    private Period sumRecent() {
+        return Period.sumNewest(steps, LASTING_REPORTS * reference.stepsPerReport());
     }
 
-    private boolean hangs(Period period) {
-        return reference.limitTo(each -> each.limitTo(canaries)).readProgress(period.limitTo(canaries))
-                == WorkProgress.STUCK;
+    private boolean isStuck(Period period) {
+        return Comparison.findClearest(Observed.on(canaries, List.of(period)), reference, Thresholds.STUCK)
+                .isPresent();
     }
 
     /** Returns the canaries' failures if they are too many for chance, which needs only a few requests. */
     Optional<String> findExcessFailures() {
-        return Stream.concat(Stream.of(all), readWithArrival().stream())
-                .flatMap(period -> period.listKinds().stream()
-                        .filter(kind -> !kind.isRetried())
-                        .flatMap(kind -> findExcessFailures(period, kind).stream()))
-                .findFirst();
+        return findFailures(all, Thresholds.FEW)
+                .or(() -> readWithArrival().flatMap(each -> findFailures(each, Thresholds.FEW)))
+                .map(Harm::describeBeside);
     }
 
     /**
@@ -175,7 +314,7 @@ public final class CanaryRule {
      */
     private Optional<Period> readWithArrival() {
         int before = reference.stepsPerReport();
-        List<Period> longer = log.readSince(changedStep - before);
+        List<Period> longer = log.readSince(stage.changedStep() - before);
         if (longer.size() <= steps.size() + before
                 || Period.sum(longer.subList(0, before))
                                 .limitTo(canaries)
@@ -185,40 +324,31 @@ public final class CanaryRule {
         return Optional.of(Period.sum(longer.subList(before, longer.size())));
     }
 
-    private Optional<String> findExcessFailures(Period period, WorkKind kind) {
-        Work own = period.limitTo(canaries).select(kind).total();
-        Work rest = period.limitTo(others).select(kind).total();
-        Work earlier = reference.usual().limitTo(canaries).select(kind).total();
-        if (own.errors() < FAILURES_MIN
-                || 2 * earlier.errors() * own.all() > own.errors() * earlier.all()
-                || !(own.errors() / own.all() > 2 * rest.errors() / rest.all() + CHANCE_MAX)) return Optional.empty();
-        int failed = (int) Math.round(own.errors());
-        int count = (int) Math.round(own.all());
-        int otherFailed = (int) Math.round(rest.errors());
-        int otherCount = (int) Math.round(rest.all());
-        return ExactShares.measureChance(failed, count, otherFailed, otherCount) < CHANCE_MAX
-                ? Optional.of(failed + " of " + count + " " + kind.noun() + " failed, and " + otherFailed + " of "
-                        + otherCount + " on the other instances")
-                : Optional.empty();
-    }
-
-    /** Returns whether the canaries show gross harm, however little work they have had. */
-    boolean looksHarmed() {
-        return findGross(canaries, all).isPresent();
+    private Optional<Harm> findFailures(Period period, Thresholds row) {
+        if (others.isEmpty()) return Optional.empty();
+        return Comparison.findClearest(
+                Observed.beside(canaries, List.of(period.limitTo(canaries)), List.of(period.limitTo(others))),
+                reference.limitTo(each -> each.limitTo(canaries)),
+                row);
     }
 
     /** Returns whether the work that the canaries lack has just not arrived. */
-    boolean isIdle() {
-        return CanaryCondition.read(log, reference, canaries, changedStep).isIdle();
+    private boolean isIdle() {
+        return CanaryCondition.read(log, reference, canaries, stage.changedStep())
+                .isIdle();
     }
 
     /** Returns whether more time would bring too little work for a verdict. */
-    boolean isQuiet() {
+    private boolean isQuiet() {
         return reference.stepsPerReport() == 1 && (countWork(all) < QUIET_WORK_MAX || (hasNoWork() && isIdle()));
     }
 
+    Optional<String> findIdleness() {
+        return Optional.of("has no work").filter(_ -> stage.mayReplace() && needsReplacement());
+    }
+
     /** Returns whether the canaries have stopped getting work too soon, while another instance has enough. */
-    boolean needsReplacement() {
+    private boolean needsReplacement() {
         if (steps.size() < LASTING_REPORTS * reference.stepsPerReport()
                 || countWork(all) >= TESTING_WORK_MIN
                 || !hasNoWork()
@@ -233,16 +363,15 @@ public final class CanaryRule {
     }
 
     private boolean hasNoWork() {
-        Period recent = Period.sumNewest(steps, LASTING_REPORTS * reference.stepsPerReport());
-        return Collections.disjoint(recent.listWorking(), canaries);
+        return Collections.disjoint(sumRecent().listWorking(), canaries);
     }
 
     private double countWork(Period period) {
         return period.limitTo(canaries).sumKinds().all();
     }
 
-    /** Returns whether the status of most requests is unknown, so that the guards see no failure. */
-    boolean lacksStatus() {
-        return 2 * all.total().unknown() > all.total().all();
+    Optional<String> findMissingStatus() {
+        return Optional.of("the metric of the requests has no HTTP status, so failures are invisible")
+                .filter(_ -> 2 * all.total().unknown() > all.total().all());
     }
 }

@@ -88,7 +88,7 @@ public final class Comparison {
     private Optional<Found> find(String operation) {
         if (!detector.applies(all, operation)) return Optional.empty();
         return switch (all.proof()) {
-            case PLAIN, EXACT ->
+            case PLAIN, EXACT, LIKELY ->
                 detector.countWork(all, operation) < line.work()
                         ? Optional.empty()
                         : measure(all, operation).map(each -> new Found(each.harm(), size - 1));

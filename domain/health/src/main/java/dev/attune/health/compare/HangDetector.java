@@ -96,8 +96,9 @@ record HangDetector(double remaining, Sign sign) implements Detector {
 
     @Override
     public boolean shows(Figures part, String operation) {
-        if (!(part.get(operation).all() <= remaining * expect(part, operation))
-                || part.sum().exposure() == 0) return false;
+        boolean isMissing =
+                remaining == ShareDetector.ANY || part.get(operation).all() <= remaining * expect(part, operation);
+        if (!isMissing || part.sum().exposure() == 0) return false;
         WorkProgress progress = part.reference.readProgress(part.sum());
         return switch (sign) {
             case STUCK -> progress == WorkProgress.STUCK;

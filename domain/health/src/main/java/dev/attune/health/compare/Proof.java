@@ -6,6 +6,8 @@ public enum Proof {
     PLAIN(0),
     /** Like {@link #PLAIN}, but too many of a few requests have the symptom for chance, by Fisher's exact test. */
     EXACT(0),
+    /** Like {@link #EXACT}, but chance gives it in up to one of seven comparisons. */
+    LIKELY(0),
     /** It holds in each third of a window, which a burst does not. The work must be known to have succeeded before. */
     LASTING(0),
     /** It is measured in a window that ends now, however uncertainly. */
@@ -26,6 +28,11 @@ public enum Proof {
     /** Returns the evidence that it needs, in standard deviations. */
     double score() {
         return score;
+    }
+
+    /** Returns the probability up to which Fisher's test rules out chance; 0 if it is not used. */
+    double chanceMax() {
+        return this == EXACT ? 0.01 : this == LIKELY ? 0.14 : 0;
     }
 
     boolean isStatistical() {

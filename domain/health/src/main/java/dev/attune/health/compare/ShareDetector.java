@@ -21,7 +21,6 @@ record ShareDetector(Symptom symptom, double rise, double kept, int eventsMin) i
 
     private static final double CALLEE_FACTOR = 4;
     private static final int EARLIER_WORK_MIN = 5;
-    private static final double CHANCE_MAX = 0.01;
 
     private double count(Figures figures, Work work) {
         return figures.kind == WorkKind.REQUESTS ? figures.thresholds.count(symptom, work) : symptom.count(work);
@@ -54,7 +53,7 @@ record ShareDetector(Symptom symptom, double rise, double kept, int eventsMin) i
         if (count(part, work) == 0) return false;
         double worst = measureWorst(part, operation);
         double limit = worst + rise;
-        if (part.proof() == Proof.EXACT) limit += worst;
+        if (part.proof().chanceMax() > 0) limit += worst;
         // A struggling service fails its callers unevenly, and their circuit breakers open at different times.
         if (!part.kind.isOwn() && part.isBeside() && symptom == Symptom.FAILS) limit += (CALLEE_FACTOR - 1) * worst;
         if (part.proof() == Proof.SUSPECTED && failsAlone(part, operation)) limit -= rise / 2;
@@ -97,7 +96,8 @@ record ShareDetector(Symptom symptom, double rise, double kept, int eventsMin) i
         Work work = window.get(operation);
         double usual = measureShare(window, window.readUsual(operation));
         if (count(window, work) < eventsMin || !replacesSuccesses(window, operation)) return Optional.empty();
-        if (window.proof() == Proof.EXACT && mayBeChance(work, window.readUsual(operation))) return Optional.empty();
+        double chanceMax = window.proof().chanceMax();
+        if (chanceMax > 0 && measureChance(work, window.readUsual(operation)) >= chanceMax) return Optional.empty();
         Harm harm = window.toHarm(symptom, operation, usual, measureShare(window, work), work.all());
         if (window.isLastingOtherWork())
             return new Retries(window, operation).review(harm, kept < ANY).flatMap(each -> Measure.of(each, 0));
@@ -143,10 +143,9 @@ record ShareDetector(Symptom symptom, double rise, double kept, int eventsMin) i
                                         * symptom.count(window.earlier().get(operation)));
     }
 
-    private boolean mayBeChance(Work own, Work other) {
+    private double measureChance(Work own, Work other) {
         return ExactShares.measureChance(
-                        round(symptom.count(own)), round(own.all()), round(symptom.count(other)), round(other.all()))
-                >= CHANCE_MAX;
+                round(symptom.count(own)), round(own.all()), round(symptom.count(other)), round(other.all()));
     }
 
     private static int round(double count) {

@@ -127,6 +127,14 @@ public record Thresholds(Proof proof, List<Line> lines, boolean isSure, boolean 
     public static final Thresholds FEW =
             row(Proof.EXACT, new Line(NOT_RETRIED, new ShareDetector(FAILS, 0.01, ANY, 2), 0, 0));
 
+    /** The canaries probably have more failures than the other instances, however few. It counts only if two tests show it. */
+    public static final Thresholds FAINT =
+            row(Proof.LIKELY, new Line(NOT_RETRIED, new ShareDetector(FAILS, 0, ANY, 2), 0, 0));
+
+    /** Work is stuck in progress, however much still ends. */
+    public static final Thresholds STUCK =
+            row(Proof.PLAIN, new Line(REQUESTS, new HangDetector(ANY, Sign.STUCK), 0, 0));
+
     /** The other work of the canaries is worse than before. A quiet one has too little time for many failures, so their share must be larger. */
     public static final Thresholds CANARY_WORK = row(
             Proof.LASTING,

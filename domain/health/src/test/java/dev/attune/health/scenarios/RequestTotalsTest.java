@@ -45,7 +45,7 @@ class RequestTotalsTest {
                 }));
 
         assertThat(review.concern()).isEqualTo(Concern.DOUBTFUL);
-        assertThat(review.stage().reason()).contains("the requests are redirected");
+        assertThat(review.stage().reason()).contains(" requests were redirected");
     }
 
     @ParameterizedTest
@@ -102,7 +102,7 @@ class RequestTotalsTest {
         });
 
         assertThat(review.stage().verdict()).isEqualTo(Verdict.REGRESSION);
-        assertThat(review.stage().reason()).contains("the requests get 4xx responses");
+        assertThat(review.stage().reason()).contains(" requests got 4xx responses");
     }
 
     @ParameterizedTest
@@ -123,7 +123,7 @@ class RequestTotalsTest {
                 run(3, x -> x.when(x.hasRelease, () -> x.abandon("POST /orders", ShopSecond.ABANDONED, 1, 0.15)));
 
         assertThat(review.stage().verdict()).isEqualTo(Verdict.REGRESSION);
-        assertThat(review.stage().reason()).contains("POST /orders are abandoned");
+        assertThat(review.stage().reason()).contains("POST /orders were abandoned");
     }
 
     @Test

@@ -55,7 +55,7 @@ class StageReviewTest {
             SimulatedShop shop = openQuiet(seed, x -> x.when(x.hasRelease, () -> x.answer(REPORT, 500, 0.3)));
 
             assertThat(shop.runUntil(180).stage().reason())
-                    .contains("GET /report get 5xx responses", "not certain yet");
+                    .contains("GET /report got 5xx responses", "not certain yet");
             assertThat(shop.runUntil(1_800).stage().verdict()).isEqualTo(Verdict.REGRESSION);
         }
     }
@@ -93,7 +93,8 @@ class StageReviewTest {
 
         assertThat(review.stage().verdict()).isEqualTo(Verdict.REGRESSION);
         assertThat(review.stage().reason())
-                .startsWith("throughput: on the canaries, the requests to POST /orders get 4xx responses: 0 succeeded");
+                .startsWith(
+                        "throughput: on the canaries, 100% of 26 requests to POST /orders got 4xx responses (baseline: 0%)");
         assertThat(review.charts()).hasEntrySatisfying("throughput", chart -> {
             assertThat(chart.route()).isEqualTo(PAY);
             assertThat(chart.points()).map(point -> Math.signum(point.canary())).containsSequence(1.0, Double.NaN, 0.0);
@@ -104,7 +105,7 @@ class StageReviewTest {
     @Test
     void canariesThatRejectEverything_areNotSaidToHang() {
         assertThat(release(x -> x.filter("", 401, 1)).runUntil(180).stage().reason())
-                .contains("get 4xx responses");
+                .contains("got 4xx responses");
     }
 
     @Test
@@ -113,7 +114,7 @@ class StageReviewTest {
 
         assertThat(review.stage().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
         assertThat(review.concern()).isEqualTo(Concern.DOUBTFUL);
-        assertThat(review.stage().reason()).contains("POST /orders are redirected");
+        assertThat(review.stage().reason()).contains("POST /orders were redirected");
     }
 
     @Test
@@ -147,7 +148,8 @@ class StageReviewTest {
                 new SimulatedShop.Size(3, 30, 0),
                 new SplittableRandom(1));
 
-        assertThat(shop.runUntil(180).stage().reason()).startsWith("throughput: the share of 4xx responses rose");
+        assertThat(shop.runUntil(180).stage().reason())
+                .startsWith("throughput: on the canaries, 20% of 1217 requests got 4xx");
     }
 
     @Test

@@ -86,7 +86,7 @@ final class RouteGuardsTest {
 
         assertThat(paused.path("reason").asText())
                 .startsWith("the guards cannot decide")
-                .contains("/pay are redirected");
+                .contains("/pay were redirected");
         assertThat(paused.findValuesAsText("route")).contains("/pay");
         call("POST", path + "/abort", "");
     }

@@ -245,10 +245,12 @@ final class DefaultGuards {
 
     private Optional<Objection> findOnCanaries(GuardSpec.Http guard, Predicate<Thresholds.Line> lines) {
         boolean hasBaseline = canaries.others().stream().anyMatch(each -> each.exposure() > 0);
-        double slowness = TrafficHistory.estimateRatio(
-                canariesBefore,
-                baselineBefore,
-                (own, other) -> Slowdown.measure(Period.ALL, own, other).factor());
+        double slowness = guard.aspect() != GuardSpec.Http.Aspect.LATENCY
+                ? 1
+                : TrafficHistory.estimateRatio(
+                        canariesBefore,
+                        baselineBefore,
+                        (own, other) -> Slowdown.measure(Period.ALL, own, other).factor());
         Thresholds row = Thresholds.CANARY
                 .only(lines)
                 // Instances in an outage are no reference for the speed or the load of those that work.

@@ -174,7 +174,7 @@ public record OtherWorkGuard(List<Result> results, Optional<Harm> sharedHarm, bo
                 && isEnforced(Symptom.SILENT, guards)
                 && results.stream().noneMatch(Result::sawSuccess))
             stage = stage.atLeast(Verdict.INCONCLUSIVE, "the canaries have completed too little work");
-        return new StageReview(stage, review.concern(), review.charts());
+        return review.with(stage);
     }
 
     /** A sign of harm says more than any other reason to wait. */

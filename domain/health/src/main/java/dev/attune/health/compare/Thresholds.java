@@ -1,14 +1,14 @@
 package dev.attune.health.compare;
 
-import static dev.attune.health.compare.Scope.CALLEES;
-import static dev.attune.health.compare.Scope.CALLS;
-import static dev.attune.health.compare.Scope.OTHER_WORK;
-import static dev.attune.health.compare.Scope.REQUESTS;
-import static dev.attune.health.compare.Scope.RETRIED;
-import static dev.attune.health.compare.Scope.ROUTES;
-import static dev.attune.health.compare.Scope.RUNS;
-import static dev.attune.health.compare.Scope.WORK;
 import static dev.attune.health.compare.ShareDetector.ANY;
+import static dev.attune.health.compare.WorkScope.CALLEES;
+import static dev.attune.health.compare.WorkScope.CALLS;
+import static dev.attune.health.compare.WorkScope.OTHER_WORK;
+import static dev.attune.health.compare.WorkScope.REQUESTS;
+import static dev.attune.health.compare.WorkScope.RETRIED;
+import static dev.attune.health.compare.WorkScope.ROUTES;
+import static dev.attune.health.compare.WorkScope.RUNS;
+import static dev.attune.health.compare.WorkScope.WORK;
 import static dev.attune.health.work.Symptom.ABANDONED;
 import static dev.attune.health.work.Symptom.FAILS;
 import static dev.attune.health.work.Symptom.REDIRECTS;
@@ -37,8 +37,8 @@ public record Thresholds(Proof proof, List<Line> lines, boolean isSure, boolean 
     static final Detector SLOWER = new SlownessDetector(3, 0.02);
     private static final Detector OPERATION_SLOWER = new SlownessDetector(5, 0.1);
     private static final Detector MOST_UNREADY = new ReadinessDetector(0.500_1);
-    private static final Scope NOT_RUNS = OTHER_WORK.where(each -> each != WorkKind.RUNS);
-    private static final Scope NOT_RETRIED = WORK.where(each -> !each.isRetried());
+    private static final WorkScope NOT_RUNS = OTHER_WORK.where(each -> each != WorkKind.RUNS);
+    private static final WorkScope NOT_RETRIED = WORK.where(each -> !each.isRetried());
 
     /** Most of the work is lost for a minute. */
     public static final Thresholds SURE = new Thresholds(
@@ -194,7 +194,7 @@ public record Thresholds(Proof proof, List<Line> lines, boolean isSure, boolean 
      * @param steps how long the harm must last, if its {@link Proof} asks for that
      * @param work how much the detector must have counted. A window grows until it has
      */
-    public record Line(Scope scope, Detector detector, int steps, double work) {
+    public record Line(WorkScope scope, Detector detector, int steps, double work) {
         public Symptom symptom() {
             return detector.symptom();
         }
@@ -213,7 +213,7 @@ public record Thresholds(Proof proof, List<Line> lines, boolean isSure, boolean 
         return new ShareDetector(symptom, rise, kept, 0);
     }
 
-    private static Line gross(Scope scope, Symptom symptom, double rise, double kept) {
+    private static Line gross(WorkScope scope, Symptom symptom, double rise, double kept) {
         return new Line(scope, new ShareDetector(symptom, rise, kept, Detector.PLAIN_EVENTS_MIN), 0, 5);
     }
 

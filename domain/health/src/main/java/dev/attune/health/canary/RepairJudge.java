@@ -19,7 +19,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /** Decides the short test of a write in an incident, in which neither the past nor the other instances are well. */
 public final class RepairJudge {
@@ -60,20 +60,18 @@ public final class RepairJudge {
 
     private Decision decide() {
         // The past may be the same incident, which would excuse the other instances.
-        List<Harm> gains =
-                compare(Observed.beside(otherNames, others, own), past.withUsual(Period.NONE), own, Thresholds.SUDDEN);
-        // Instances report at different moments, so an incident that grows makes one of them look worse.
-        boolean grows = Comparison.findClearest(observe(otherNames), recall(otherNames), Thresholds.SUDDEN)
-                .isPresent();
-        Thresholds limits = grows ? Thresholds.SUDDEN.with(Proof.CERTAIN) : Thresholds.SUDDEN;
-        Optional<Harm> harm = Stream.concat(
-                        compare(Observed.beside(canaries, own, others), past, others, limits).stream(),
-                        listDecline().stream())
-                .filter(each -> gains.stream().noneMatch(gain -> outweighs(gain, each)))
+        List<Harm> gains = compare(Observed.beside(otherNames, others, own), past.withUsual(Period.NONE), own);
+
+        Predicate<Harm> counts = each -> gains.stream().noneMatch(gain -> outweighs(gain, each));
+        Optional<String> harm = compare(Observed.beside(canaries, own, others), past, others).stream()
+                .filter(counts)
                 .findFirst()
+                .map(Harm::describeBeside)
+                .or(() -> listDecline().stream().filter(counts).findFirst().map(Harm::describe))
                 .or(() -> findUnready(canaries)
-                        .filter(_ -> findUnready(otherNames).isEmpty()));
-        if (harm.isPresent()) return new Decision(Judgement.DOUBT, harm.get().describe());
+                        .filter(_ -> findUnready(otherNames).isEmpty())
+                        .map(Harm::describe));
+        if (harm.isPresent()) return new Decision(Judgement.DOUBT, harm.get());
         if (hasFallenSilent())
             return new Decision(Judgement.DOUBT, "it has stopped reporting, unlike the other instances");
         return !gains.isEmpty() && hasImproved()
@@ -83,7 +81,9 @@ public final class RepairJudge {
     }
 
     /** Nothing is worse than work that never succeeds. */
-    private static List<Harm> compare(Observed observed, Reference reference, List<Period> beside, Thresholds limits) {
+    private List<Harm> compare(Observed observed, Reference reference, List<Period> beside) {
+        // Only strong evidence ends the test before its last step.
+        Thresholds limits = all.size() < STEPS - 1 ? Thresholds.SUDDEN.with(Proof.CERTAIN) : Thresholds.SUDDEN;
         return Comparison.compare(observed, reference, limits).stream()
                 .map(Found::harm)
                 .filter(each ->
@@ -107,8 +107,7 @@ public final class RepairJudge {
                 ? compare(
                         observe(canaries),
                         recall(canaries),
-                        List.of(recall(canaries).usual()),
-                        Thresholds.SUDDEN)
+                        List.of(recall(canaries).usual()))
                 : List.of();
     }
 

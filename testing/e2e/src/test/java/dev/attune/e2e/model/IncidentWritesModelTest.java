@@ -34,9 +34,11 @@ class IncidentWritesModelTest {
     private static final String SHARED = "/apps/platform/files/shared.yaml";
 
     private final SequenceRunner runner;
+    private final Path directory;
     private InMemoryNode node;
 
     IncidentWritesModelTest(@TempDir Path directory) throws Exception {
+        this.directory = directory;
         runner = new SequenceRunner(directory);
         node = runner.createProtectingNode();
     }
@@ -89,6 +91,20 @@ class IncidentWritesModelTest {
                 node.history.list(InMemoryNode.OPERATOR, query).writes().getFirst()));
         assertThat(write.findPath("checks").asText()).isEqualTo("incident");
         assertThat(write.findPath("tests").findValuesAsText("outcome")).containsExactly(outcome);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"set prod/shop/%s a 1", "release prod --set shop/%s:a=1"})
+    void output_namesTheIncident_andTheOptionsThatSkipTheTest(String command) {
+        fail("shop");
+        node.beforeEachRequest(operation -> {
+            if (operation.equals("getRollout")) pass(Duration.ofSeconds(30));
+        });
+
+        assertThat(NodeTransport.runCommand(node, directory, "bob", command.formatted(SHOP.fileName))
+                        .text())
+                .contains("incident: shop is already failing: all fail", "use --intended or --emergency")
+                .doesNotContain("warning: incident");
     }
 
     @Test

@@ -308,18 +308,13 @@ final class ProtectedEnvironmentIT {
     }
 
     @Test
-    void writeDuringAnIncident_getsAShortTest_andIsNotBlamed() {
+    void writeDuringAnIncident_isReleased_andIsNotBlamed() {
         String file = awaitBusy("failing");
         failing.add("failing");
         int before = reports.get();
         await().atMost(Duration.ofMinutes(1)).until(() -> reports.get() >= before + INCIDENT_REPORTS);
 
-        assertThat(ok("set " + file + " banner sorry"))
-                .contains(
-                        "incident: failing is already failing",
-                        "--intended or --emergency",
-                        "the canary could not judge")
-                .doesNotContain("no canary");
+        assertThat(ok("set " + file + " banner sorry")).contains("incident: failing is already failing");
 
         assertThat(attune.refused("", "history", "prod/failing", "--limit", "1", "--wait"))
                 .contains("the application was already");

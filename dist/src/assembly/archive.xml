@@ -22,12 +22,12 @@
   <!-- The starter as a Maven repository, so that "Getting started" needs no other download from Attune. -->
   <files>
     <file>
-      <source>${maven.multiModuleProjectDirectory}/.flattened-pom.xml</source>
+      <source>${maven.multiModuleProjectDirectory}/target/.flattened-pom.xml</source>
       <destName>repository/dev/attune/attune/${project.version}/attune-${project.version}.pom</destName>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>${maven.multiModuleProjectDirectory}/model/.flattened-pom.xml</source>
+      <source>${maven.multiModuleProjectDirectory}/model/target/.flattened-pom.xml</source>
       <destName>repository/dev/attune/attune-model/${project.version}/attune-model-${project.version}.pom</destName>
       <fileMode>0644</fileMode>
     </file>
@@ -37,7 +37,7 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>${maven.multiModuleProjectDirectory}/clients/java/.flattened-pom.xml</source>
+      <source>${maven.multiModuleProjectDirectory}/clients/java/target/.flattened-pom.xml</source>
       <destName>repository/dev/attune/attune-client/${project.version}/attune-client-${project.version}.pom</destName>
       <fileMode>0644</fileMode>
     </file>
@@ -47,7 +47,7 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>${maven.multiModuleProjectDirectory}/clients/spring-boot-starter/.flattened-pom.xml</source>
+      <source>${maven.multiModuleProjectDirectory}/clients/spring-boot-starter/target/.flattened-pom.xml</source>
       <destName>repository/dev/attune/attune-spring-boot-starter/${project.version}/attune-spring-boot-starter-${project.version}.pom</destName>
       <fileMode>0644</fileMode>
     </file>

@@ -47,7 +47,7 @@ final class ShopProject {
             Path folder =
                     Files.createDirectories(bundle.resolve("dev/attune/" + each.getKey() + "/" + AttuneVersion.TEXT));
             String name = each.getKey() + "-" + AttuneVersion.TEXT;
-            Files.copy(module.resolve(".flattened-pom.xml"), folder.resolve(name + ".pom"));
+            Files.copy(module.resolve("target/.flattened-pom.xml"), folder.resolve(name + ".pom"));
             if (!each.getKey().equals("attune"))
                 Files.copy(module.resolve("target/" + name + ".jar"), folder.resolve(name + ".jar"));
         }

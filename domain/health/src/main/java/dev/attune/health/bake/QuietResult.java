@@ -10,7 +10,6 @@ import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
 import dev.attune.health.work.WorkKind;
-import dev.attune.health.work.WorkProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +20,6 @@ final class QuietResult {
     private static final double MOST = 0.5;
     private static final double VISIBLE_RISE = 0.02;
     private static final double LOST_SHARE = 0.25;
-    private static final double MAIN_OPERATION_SHARE = 0.2;
 
     private final Reference reference;
     private final Period usual;
@@ -123,24 +121,13 @@ final class QuietResult {
             return Optional.of("fewer requests succeeded, and " + Harm.formatShare(measureLostShare(after.total()))
                     + " were refused, redirected or abandoned (before: "
                     + Harm.formatShare(measureLostShare(usual.total())) + ")");
-        if (!end.knowsOperations() || reference.readProgress(end) == WorkProgress.IDLE) return Optional.empty();
-        return usual.operations().names().stream()
-                .filter(this::hasStopped)
-                .findFirst()
+        return Comparison.findClearest(Observed.of(List.of(end)), reference, Thresholds.STOPPED_ROUTE)
+                .map(Harm::subject)
                 .map(each -> "the requests to " + each + " have stopped, and may hang");
     }
 
     private static double measureLostShare(Work work) {
         return (work.refused() + work.redirected() + work.abandoned()) / work.all();
-    }
-
-    private boolean hasStopped(String operation) {
-        double successes = usual.countSuccesses(operation, usual);
-        return !operation.equals(Period.UNMATCHED)
-                && end.get(operation).all() == 0
-                && reference.latest().get(operation).all() > 0
-                && successes >= MAIN_OPERATION_SHARE * usual.total().all()
-                && successes * end.steps() / usual.steps() >= HarmRule.SILENCED_REQUESTS_MIN;
     }
 
     private String describeFewRequests() {

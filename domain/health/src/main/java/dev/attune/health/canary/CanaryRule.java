@@ -5,7 +5,6 @@ import dev.attune.health.compare.Comparison;
 import dev.attune.health.compare.Found;
 import dev.attune.health.compare.Harm;
 import dev.attune.health.compare.Observed;
-import dev.attune.health.compare.Proof;
 import dev.attune.health.compare.Thresholds;
 import dev.attune.health.guards.CanaryCondition;
 import dev.attune.health.guards.OtherWorkGuard;
@@ -75,10 +74,10 @@ public final class CanaryRule {
      * A failed test.
      *
      * @param guards those that measured errors or slowness
-     * @param failing the work of its canaries, if more of it failed than elsewhere
+     * @param isFaint whether its canaries had more failures than the others, but so few that a short test can miss them
      */
-    record Failure(String reason, Set<String> canaries, Set<String> guards, Period failing) {
-        static final Failure NONE = new Failure("", Set.of(), Set.of(), Period.NONE);
+    record Failure(String reason, Set<String> canaries, Set<String> guards, boolean isFaint) {
+        static final Failure NONE = new Failure("", Set.of(), Set.of(), false);
     }
 
     /**
@@ -130,11 +129,9 @@ public final class CanaryRule {
                 .map(GuardVerdict::guard)
                 .collect(Collectors.toCollection(TreeSet::new));
         if (findExcessFailures().isPresent()) guards.add(ERRORS);
-        return new Failure(
-                reason,
-                canaries,
-                guards,
-                findFailures(all, Thresholds.FAINT).isPresent() ? all.limitTo(canaries) : Period.NONE);
+        boolean isGross = Stream.of(all, Period.sumNewest(steps, reference.stepsPerReport()))
+                .anyMatch(each -> findGross(canaries, each).isPresent());
+        return new Failure(reason, canaries, guards, !isGross && findFaint().isPresent());
     }
 
     private Stream<GuardVerdict> listOpenGuards() {
@@ -186,24 +183,15 @@ public final class CanaryRule {
                 .anyMatch(each -> earlier.guards.contains(each.guard()) && !(each.change() < SMALL_RISE));
     }
 
-    /** Returns a reason to wait while the failures of the first test are too rare to be missed yet. */
+    /** Returns a reason to use the whole time of a test, because the failures of the first were rare. */
     Optional<String> findFaintFailures() {
         return Optional.of("the failures of the first test are not ruled out yet")
-                .filter(_ -> !stage.isOverdue() && mayFailAsBefore());
+                .filter(_ -> earlier.isFaint && !stage.isOverdue());
     }
 
     /** Returns failures like those of the first test. Their return needs less evidence than they did. */
     Optional<String> findReturnedFailures() {
-        return findFailures(all, Thresholds.FAINT)
-                .filter(_ -> mayFailAsBefore())
-                .map(Harm::describeBeside);
-    }
-
-    private boolean mayFailAsBefore() {
-        Observed first = Observed.beside(earlier.canaries, List.of(earlier.failing), List.of(all.limitTo(canaries)));
-        return earlier.failing.isHeard()
-                && Comparison.findClearest(first, reference.withUsual(Period.NONE), Thresholds.FAINT.with(Proof.EXACT))
-                        .isEmpty();
+        return earlier.isFaint ? findFaint().map(Harm::describeBeside) : Optional.empty();
     }
 
     /** Returns what the bake time would find on the canaries or on the whole application, as through a database that its instances share. */
@@ -303,8 +291,9 @@ public final class CanaryRule {
 
     /** Returns the canaries' failures if they are too many for chance, which needs only a few requests. */
     Optional<String> findExcessFailures() {
-        return findFailures(all, Thresholds.FEW)
-                .or(() -> readWithArrival().flatMap(each -> findFailures(each, Thresholds.FEW)))
+        Reference own = reference.limitTo(each -> each.limitTo(canaries));
+        return findFailures(all, own, Thresholds.FEW)
+                .or(() -> readWithArrival().flatMap(each -> findFailures(each, own, Thresholds.FEW)))
                 .map(Harm::describeBeside);
     }
 
@@ -324,11 +313,16 @@ public final class CanaryRule {
         return Optional.of(Period.sum(longer.subList(before, longer.size())));
     }
 
-    private Optional<Harm> findFailures(Period period, Thresholds row) {
+    /** One burst in the past would hide them, so only the other instances are the reference. */
+    private Optional<Harm> findFaint() {
+        return findFailures(all, reference.withUsual(Period.NONE), Thresholds.FAINT);
+    }
+
+    private Optional<Harm> findFailures(Period period, Reference past, Thresholds row) {
         if (others.isEmpty()) return Optional.empty();
         return Comparison.findClearest(
                 Observed.beside(canaries, List.of(period.limitTo(canaries)), List.of(period.limitTo(others))),
-                reference.limitTo(each -> each.limitTo(canaries)),
+                past,
                 row);
     }
 

@@ -131,6 +131,10 @@ public record Thresholds(Proof proof, List<Line> lines, boolean isSure, boolean 
     public static final Thresholds FAINT =
             row(Proof.LIKELY, new Line(NOT_RETRIED, new ShareDetector(FAILS, 0, ANY, 2), 0, 0));
 
+    /** A main route has stopped, and nothing rules out a hang. That is no harm, but no good news either. */
+    public static final Thresholds STOPPED_ROUTE =
+            row(Proof.PLAIN, new Line(ROUTES, new HangDetector(0, Sign.NOT_IDLE), 0, 50));
+
     /** Work is stuck in progress, however much still ends. */
     public static final Thresholds STUCK =
             row(Proof.PLAIN, new Line(REQUESTS, new HangDetector(ANY, Sign.STUCK), 0, 0));

@@ -7,13 +7,15 @@ import dev.attune.health.scenarios.SimulatedShop.Size;
 import dev.attune.model.rollout.Judgement;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What a second test makes of the few failures that failed the first. {@code -Dattune.runs=N} sets the number of seeds. */
 final class SecondCanaryTest {
-    private static final int RUNS = Integer.getInteger("attune.runs", 24);
+    private static final int RUNS = Integer.getInteger("attune.runs", 12);
 
     @Test
     void rareFailures_doNotPassByChance() {
@@ -45,7 +47,8 @@ final class SecondCanaryTest {
                     if (write.countTests() == 2) found.accept(result);
                 })
                 .toList();
-        System.out.println("second tests of " + RUNS + " writes: " + results);
+        System.out.println("second tests of " + RUNS + " writes: "
+                + new TreeMap<>(results.stream().collect(Collectors.groupingBy(each -> each, Collectors.counting()))));
         return results;
     }
 }

@@ -38,7 +38,15 @@ final class Blame {
                 .toList();
         List<Long> first = steps.isEmpty() ? List.of(ranked.getFirst().number) : steps;
         next.clear();
-        ranked.forEach(each -> next.add(each.number));
+        // An undo in vain speaks for an outage, which must not cost one tested write after the other.
+        boolean hasWrite = false;
+        for (BakedChange each : ranked) {
+            boolean isLikely = each.facts.test() != WriteFacts.Test.PASSED
+                    || each.trend == Trend.WORSE
+                    || each.isPrompt(rule.found().onsetStep());
+            if (isLikely || !hasWrite) next.add(each.number);
+            hasWrite |= each.kind == Kind.RELEASED;
+        }
         former.stream().filter(each -> !next.contains(each)).forEach(next::add);
         next.removeAll(first);
         blame(first, finding.harm());

@@ -288,6 +288,24 @@ final class BakeSuspectsTest {
     }
 
     @Test
+    void lastingOutage_costsOnlyTheNewestOfTheTestedWrites() {
+        start(x -> x.when(x.time > 150, () -> x.answer("", 500, 1)));
+        var passed = new WriteFacts(WriteExcuse.NONE, false, WriteFacts.Test.PASSED, null);
+        bake.takeEffect(log, EARLIER, log.step(), Bake.DEFAULT_STEPS, false, passed);
+        runUntil(100);
+        bake.takeEffect(log, RELEASED, log.step(), Bake.DEFAULT_STEPS, false, passed);
+        runUntil(220);
+        assertThat(bake.chooseUndo().write()).hasValue(RELEASED);
+
+        bake.takeEffect(log, 5, log.step(), Bake.DEFAULT_STEPS, true);
+        bake.withdraw(RELEASED);
+        runUntil(360);
+        assertThat(bake.takeVerdicts()).containsEntry(RELEASED, BakeVerdict.CLEARED);
+        assertThat(bake.chooseUndo().write()).isEmpty();
+        assertThat(bake.listOthers()).containsExactly(EARLIER);
+    }
+
+    @Test
     void hangThatBeganWithARelease_isNotBlamedOnTheNextCanary() {
         start(x -> x.when(x.time > 0, () -> x.hang("")), SimulatedShop.Gauges.OF_THE_STARTER);
 

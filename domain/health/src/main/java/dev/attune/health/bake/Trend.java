@@ -37,10 +37,19 @@ enum Trend {
         long end = step + countSteps(stepsPerReport);
         Period before = read(log, step - length, step);
         Period after = read(log, end - length, end);
-        List<Symptom> worse = compare(after, before, reference, Proof.CERTAIN);
-        if (worse.stream().anyMatch(each -> each != Symptom.SLOWS)) return WORSE;
-        if (!compare(before, after, reference, Proof.SUSPECTED).isEmpty()) return BETTER;
-        return worse.isEmpty() ? SAME : WORSE;
+        List<Harm> added = compare(after, before, reference, Proof.CERTAIN).stream()
+                .filter(each -> hasSuccesses(before, each))
+                .toList();
+        if (added.stream().anyMatch(each -> each.symptom() != Symptom.SLOWS)) return WORSE;
+        List<Harm> ended = compare(before, after, reference, Proof.SUSPECTED);
+        if (ended.stream().anyMatch(each -> hasSuccesses(after, each))) return BETTER;
+        // Failures that give way to refusals or a hang have a new cause. A hang that gives way to failures is a shorter
+        // timeout.
+        return added.isEmpty() && ended.stream().noneMatch(each -> each.symptom() == Symptom.FAILS) ? SAME : WORSE;
+    }
+
+    private static boolean hasSuccesses(Period period, Harm harm) {
+        return period.select(harm.kind()).total().done() > 0;
     }
 
     /** Returns whether the last reports are clearly better than those from a step on. */
@@ -60,13 +69,12 @@ enum Trend {
     }
 
     /** Returns the ways in which the application's own work is worse in one period than in another. */
-    private static List<Symptom> compare(Period observed, Period other, Reference reference, Proof proof) {
+    private static List<Harm> compare(Period observed, Period other, Reference reference, Proof proof) {
         if (!observed.isHeard() || !other.isHeard()) return List.of();
         var single = new Reference(reference.step(), other, other, reference.stepSeconds(), 1, false, false);
         return Comparison.compare(Observed.of(List.of(observed)), single, OF_TOTALS.with(proof)).stream()
                 .map(Found::harm)
                 .filter(each -> each.kind().isOwn())
-                .map(Harm::symptom)
                 .toList();
     }
 }

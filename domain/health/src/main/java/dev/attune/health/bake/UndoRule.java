@@ -63,6 +63,7 @@ record UndoRule(Sighting found, boolean isConfined, boolean isIdle, boolean wasW
         if (found.isExcused())
             return UndoChoice.refuse("the write turns a switch off, and a disabled feature responds like this");
         if (harm.sure() || hasComeTwice(write)) return UndoChoice.of(write);
+        if (!harm.kind().isOwn()) return UndoChoice.refuse("only its calls fail, and the other service may be down");
         if (!harm.isUndoable() || (harm.symptom() == Symptom.SILENT && isIdle))
             return UndoChoice.refuse("this kind of harm is only reported");
         if (isConfined && !isSelective) return UndoChoice.refuse("only one instance is affected");

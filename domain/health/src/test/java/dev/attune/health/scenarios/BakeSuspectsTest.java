@@ -222,6 +222,22 @@ final class BakeSuspectsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"500, 401, true", "0, 504, false"})
+    void writeThatChangesHowEveryRequestFails_isUndone_unlessItEndsAHang(int before, int after, boolean isUndone) {
+        start(
+                x -> x.when(x.time > -60, () -> {
+                    if (x.time > 0) x.answer("", after, 1);
+                    else if (before == 0) x.hang("");
+                    else x.answer("", before, 1);
+                }),
+                SimulatedShop.Gauges.OF_THE_STARTER);
+        release();
+        runUntil(180);
+
+        assertThat(bake.chooseUndo().write().isPresent()).isEqualTo(isUndone);
+    }
+
     @Test
     void routeThatStaysBrokenWhenAnIncidentEndsWithAWrite_namesIt_butItMayBeARepair() {
         start(x -> x.when(x.time > -40, () -> x.answer(x.time < 15 ? "" : ITEM, 500, 1)));

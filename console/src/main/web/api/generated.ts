@@ -931,6 +931,8 @@ export interface components {
             untestedKeys?: {
                 [key: string]: string[];
             };
+            /** @description The alerts and queries that count in the protection. Absent to keep them. */
+            guards?: components["schemas"]["GuardSetting"][];
         };
         EnvironmentSettingsRequestFreeze: {
             from?: string;
@@ -983,6 +985,8 @@ export interface components {
             untestedKeys?: {
                 [key: string]: string[];
             };
+            /** @description The alerts and queries that count in the protection. */
+            guards?: components["schemas"]["GuardSetting"][];
         };
         EnvironmentSettingsResponseFreeze: {
             from: string;
@@ -1272,6 +1276,18 @@ export interface components {
             /** @description Why the rollout would be refused; absent if the guards are ready. */
             problem?: string;
         };
+        GuardSetting: {
+            /** @description Absent for all applications. */
+            application?: string;
+            name?: string;
+            alert?: string;
+            /** @description Without a limit, it fires by returning a series. */
+            promql?: string;
+            /** Format: double */
+            limit?: number;
+            /** @description up or down: the side of the limit that fires. Absent for up. */
+            worse?: string;
+        };
         HarmList: {
             findings: components["schemas"]["HarmListEntry"][];
         };
@@ -1283,7 +1299,7 @@ export interface components {
             since: string;
             /** @description The figures before and after. */
             figures: string;
-            /** @description dies, unready, fails, rejects, abandoned, redirects, silent, slows or new-error */
+            /** @description dies, unready, fails, rejects, abandoned, redirects, silent, slows, new-error, multiplies or guard */
             kind: string;
             /** @description The work that is harmed, and that the chart counts: messages, calls, queries, runs, operations or outgoing; absent for HTTP requests. */
             work?: string;
@@ -3222,6 +3238,7 @@ export interface components {
             forecast?: components["schemas"]["VoteResponseKey"][];
             codedWarnings?: components["schemas"]["CodedWarning"][];
             checks?: string;
+            guards?: string[];
             abstained?: boolean;
         };
         VoteResponseKey: {
@@ -3407,6 +3424,7 @@ export type GroupList = components['schemas']['GroupList'];
 export type GroupListEntry = components['schemas']['GroupListEntry'];
 export type GroupRequest = components['schemas']['GroupRequest'];
 export type GuardReadiness = components['schemas']['GuardReadiness'];
+export type GuardSetting = components['schemas']['GuardSetting'];
 export type HarmList = components['schemas']['HarmList'];
 export type HarmListEntry = components['schemas']['HarmListEntry'];
 export type HarmListPoint = components['schemas']['HarmListPoint'];

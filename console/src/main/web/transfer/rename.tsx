@@ -10,7 +10,7 @@ import { Notice } from "../ui/status";
 import { quoteForShell } from "../text/shell";
 
 /** The kinds of rules that follow a rename, but are in no file and so in no clone. */
-const KINDS_OUTSIDE_FILES = ["approvals", "untested-key", "kill-switch", "pin", "pause", "channel"];
+const KINDS_OUTSIDE_FILES = ["approvals", "untested-key", "guard", "kill-switch", "pin", "pause", "channel"];
 
 /** Shows the command that renames an application. Only the CLI moves the files together with their rules. */
 export function RenameDialog({ env, app }: { env: string; app: string }) {

@@ -17,6 +17,7 @@ import { localize } from "../../i18n/server";
 import { t } from "../../i18n/words";
 
 type Freeze = EnvironmentSettings["freezes"][number];
+type Guard = NonNullable<EnvironmentSettings["guards"]>[number];
 
 /** The server omits these values. */
 const DEFAULTS = { bakeSeconds: 300 };
@@ -50,6 +51,11 @@ export function SettingsPage({ env }: { env: string }) {
               <ProtectionForm {...{ path, stored, blocked }} />
               {stored.protect && <ProtectedApplications env={env} />}
             </Card>
+            {stored.guards && (
+              <Card title={t.protectionGuards}>
+                <GuardTable {...{ path, stored, blocked }} />
+              </Card>
+            )}
             <Card padded title={t.bakeTime}>
               <BakeForm {...{ path, stored, blocked }} />
             </Card>
@@ -181,10 +187,12 @@ function ProtectedApplications({ env }: { env: string }) {
     <Shown of={list}>
       {({ rules }) => (
         <Table
-          rows={rules.filter(({ kind, application }) => kind === "protection" && application !== "")}
+          rows={rules.filter(
+            ({ kind, application }) => kind === "guard" || (kind === "protection" && application !== ""),
+          )}
           empty={t.noProtectedApplications}
           columns={[
-            { title: t.application, cell: ({ application }) => application },
+            { title: t.application, cell: ({ application }) => application || "*" },
             { title: t.protectionGets, kind: "text", cell: describeProtection },
           ]}
         />
@@ -193,7 +201,40 @@ function ProtectedApplications({ env }: { env: string }) {
   );
 }
 
-function describeProtection({ matches, coverage }: RuleList["rules"][number]) {
+function GuardTable({ path, stored, blocked }: FormProps) {
+  const remove = ({ application, name }: Guard) =>
+    confirmAction({
+      action: t.remove,
+      effect: t.removeGuardEffect,
+      run: () =>
+        updateSettings<EnvironmentSettings>(path, (current) => ({
+          ...current,
+          guards: (current.guards ?? []).filter((other) => other.application !== application || other.name !== name),
+        })),
+    });
+  return (
+    <Table
+      rows={stored.guards ?? []}
+      empty={t.emptyValue}
+      columns={[
+        { title: t.application, cell: ({ application }) => application ?? "*" },
+        { title: t.name, cell: ({ name }) => name },
+        { title: t.guardFiresOn, kind: "text", cell: describeGuard },
+        {
+          kind: "actions",
+          cell: (guard) => <Button kind="danger" label={t.remove} blocked={blocked} onClick={() => remove(guard)} />,
+        },
+      ]}
+    />
+  );
+}
+
+function describeGuard({ alert, promql, limit, worse }: Guard) {
+  return alert ?? (limit === undefined ? promql : `(${promql}) ${worse === "down" ? "<" : ">"} ${limit}`);
+}
+
+function describeProtection({ kind, name, matches, coverage }: RuleList["rules"][number]) {
+  if (kind === "guard") return `${name.split("=")[0]}: ${localize(coverage)}`;
   return (matches ? "" : t.protectionGetsNothing) + localize(coverage);
 }
 

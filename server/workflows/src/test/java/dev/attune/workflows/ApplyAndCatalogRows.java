@@ -17,6 +17,7 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.ServiceMatrix;
 import dev.attune.services.autopilot.FixedSurvey;
 import dev.attune.services.changes.ChangeService;
+import dev.attune.services.guards.GuardProbe;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
@@ -95,7 +96,8 @@ final class ApplyAndCatalogRows {
                 files.pipeline().rules(),
                 audit,
                 new FixedSurvey(),
-                InstanceDirectory.ofSingleNode(store, Clock.systemUTC()));
+                InstanceDirectory.ofSingleNode(store, Clock.systemUTC()),
+                GuardProbe.NONE);
         matrix.row("RuleService.list/3", Set.of(Verb.READ), by -> rules.list(by, "prod", "orders"));
         matrix.row(
                 "RuleService.copy/4",

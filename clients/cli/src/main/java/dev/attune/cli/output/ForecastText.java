@@ -29,6 +29,8 @@ public final class ForecastText {
     public static String describe(VoteResponse vote, WarningLog log) {
         List<String> lines = new ArrayList<>(List.of(vote.summary()));
         if (vote.checks() != null) lines.add("  checks of the protected environment: " + vote.checks());
+        if (vote.guards() != null)
+            lines.add("  guards of the protected environment: " + String.join(", ", vote.guards()));
         describeKeys(vote).forEach((key, line) -> {
             if (findCode(key).isEmpty()) lines.add("  " + line);
         });

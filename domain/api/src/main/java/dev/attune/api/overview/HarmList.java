@@ -21,7 +21,8 @@ public record HarmList(List<Entry> findings) {
             @JsonPropertyDescription("The figures before and after.")
             String figures,
 
-            @JsonPropertyDescription("dies, unready, fails, rejects, abandoned, redirects, silent, slows or new-error")
+            @JsonPropertyDescription(
+                    "dies, unready, fails, rejects, abandoned, redirects, silent, slows, new-error, multiplies or guard")
             String kind,
 
             @JsonPropertyDescription(

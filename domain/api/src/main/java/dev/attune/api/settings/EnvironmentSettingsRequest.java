@@ -39,7 +39,9 @@ public record EnvironmentSettingsRequest(
 
         @JsonPropertyDescription(
                 "The patterns of the keys that need no test in a protected environment, by application, or * for all applications. Absent to keep them.")
-        @Nullable Map<String, List<String>> untestedKeys) {
+        @Nullable Map<String, List<String>> untestedKeys,
+
+        @JsonPropertyDescription("The alerts and queries that count in the protection. Absent to keep them.") @Nullable List<GuardSetting> guards) {
     /** A freeze window. Both times are required. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Freeze(

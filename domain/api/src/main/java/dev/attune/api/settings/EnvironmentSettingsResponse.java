@@ -40,7 +40,9 @@ public record EnvironmentSettingsResponse(
 
         @JsonPropertyDescription(
                 "The patterns of the keys that need no test in a protected environment, by application, or * for all applications.")
-        @Nullable Map<String, List<String>> untestedKeys) {
+        @Nullable Map<String, List<String>> untestedKeys,
+
+        @JsonPropertyDescription("The alerts and queries that count in the protection.") @Nullable List<GuardSetting> guards) {
     /** A freeze window. */
     public record Freeze(String from, String to, String reason) {}
 

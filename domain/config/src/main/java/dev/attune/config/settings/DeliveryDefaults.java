@@ -6,7 +6,9 @@ import dev.attune.model.config.Names;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,12 +19,14 @@ import org.jspecify.annotations.Nullable;
  * @param voteSeconds how long a checked write waits for an instance's vote
  * @param protect whether a write goes through a canary, and its bake time undoes harm
  * @param untestedKeys the patterns of the keys that need no test, by application or {@link #ALL_APPLICATIONS}
+ * @param guards those that the protection has besides its own
  */
 public record DeliveryDefaults(
         @Nullable WriteStrategy strategy,
         int voteSeconds,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean protect,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> untestedKeys) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> untestedKeys,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ProtectionGuard> guards) {
     /** Stands for every application of the environment. */
     public static final String ALL_APPLICATIONS = "*";
 
@@ -32,12 +36,24 @@ public record DeliveryDefaults(
     private static final int VOTE_SECONDS_MAX = 60;
     private static final int PATTERNS_MAX = 1_000;
     private static final int PATTERN_LENGTH_MAX = 256;
+    private static final int GUARDS_MAX = 200;
+    private static final int APPLICATION_GUARDS_MAX = 5;
+
+    /** Creates settings without guards. */
+    public DeliveryDefaults(
+            @Nullable WriteStrategy strategy,
+            int voteSeconds,
+            boolean protect,
+            @Nullable Map<String, List<String>> keys) {
+        this(strategy, voteSeconds, protect, keys, null);
+    }
 
     public DeliveryDefaults(
             @Nullable WriteStrategy strategy,
             int voteSeconds,
             boolean protect,
-            @Nullable Map<String, List<String>> untestedKeys) {
+            @Nullable Map<String, List<String>> untestedKeys,
+            @Nullable List<ProtectionGuard> guards) {
         // Other writes do not wait for an atomic rollout, so concurrent ones would fail.
         if (strategy == WriteStrategy.ATOMIC)
             throw new IllegalArgumentException("strategy: atomic (expected: checked or immediate)");
@@ -50,6 +66,32 @@ public record DeliveryDefaults(
         this.voteSeconds = voteSeconds;
         this.protect = protect;
         this.untestedKeys = untestedKeys == null ? Map.of() : copy(untestedKeys);
+        this.guards = guards == null ? List.of() : List.copyOf(guards);
+        requireFewAndDistinct(this.guards);
+    }
+
+    private static void requireFewAndDistinct(List<ProtectionGuard> guards) {
+        Map<String, Set<String>> names = new TreeMap<>();
+        for (ProtectionGuard each : guards) {
+            Set<String> own = names.computeIfAbsent(each.application(), _ -> new TreeSet<>());
+            if (!own.add(each.name()) || own.size() > APPLICATION_GUARDS_MAX || guards.size() > GUARDS_MAX)
+                throw new IllegalArgumentException(
+                        "guards: no room for " + each.name() + " (expected: at most " + APPLICATION_GUARDS_MAX
+                                + " with different names for the environment and for each application, and "
+                                + GUARDS_MAX + " in all)");
+        }
+    }
+
+    /** Returns the guards that count for an application. Without the protection, none does. */
+    public List<ProtectionGuard> listGuards(String application) {
+        return guards.stream()
+                .filter(each -> protect && each.covers(application))
+                .toList();
+    }
+
+    /** Returns these settings with other guards. */
+    public DeliveryDefaults withGuards(List<ProtectionGuard> next) {
+        return new DeliveryDefaults(strategy, voteSeconds, protect, untestedKeys, next);
     }
 
     private static Map<String, List<String>> copy(Map<String, List<String>> untestedKeys) {
@@ -77,10 +119,10 @@ public record DeliveryDefaults(
     }
 
     /** Returns these settings with another list for one application. */
-    DeliveryDefaults withUntestedKeys(String application, List<String> patterns) {
+    public DeliveryDefaults withUntestedKeys(String application, List<String> patterns) {
         Map<String, List<String>> next = new TreeMap<>(untestedKeys);
         next.put(application, patterns);
-        return new DeliveryDefaults(strategy, voteSeconds, protect, next);
+        return new DeliveryDefaults(strategy, voteSeconds, protect, next, guards);
     }
 
     public WriteStrategy strategyOrDefault() {

@@ -146,8 +146,8 @@ public record EnvironmentSettings(
                 approvals, freezes, keepReleases, keepDays, tuning, restart, delivery, emergencyPolicies, next, bake);
     }
 
-    /** Returns these settings with another list of the keys of one application that need no test. */
-    public EnvironmentSettings withUntestedKeys(String application, List<String> patterns) {
+    /** Returns these settings with another delivery. */
+    public EnvironmentSettings withDelivery(DeliveryDefaults next) {
         return new EnvironmentSettings(
                 approvals,
                 freezes,
@@ -155,22 +155,25 @@ public record EnvironmentSettings(
                 keepDays,
                 tuning,
                 restart,
-                delivery.withUntestedKeys(application, patterns),
+                next,
                 emergencyPolicies,
                 applicationApprovals,
                 bake);
     }
 
-    /** Returns these settings without the approvals, untested keys and emergency policies of an application. */
+    /** Returns these settings without the approvals, untested keys, guards and emergency policies of an application. */
     public EnvironmentSettings withoutApplication(String application) {
         Map<String, Integer> next = new TreeMap<>(applicationApprovals);
         next.remove(application);
         List<String> policies = emergencyPolicies.stream()
                 .filter(each -> !each.startsWith(application + "/"))
                 .toList();
+        DeliveryDefaults rest = delivery.withUntestedKeys(application, List.of())
+                .withGuards(delivery.guards().stream()
+                        .filter(each -> !each.application().equals(application))
+                        .toList());
         return new EnvironmentSettings(
-                        approvals, freezes, keepReleases, keepDays, tuning, restart, delivery, policies, next, bake)
-                .withUntestedKeys(application, List.of());
+                approvals, freezes, keepReleases, keepDays, tuning, restart, rest, policies, next, bake);
     }
 
     /** Describes the approvals, the protection, the bake time and the present or future freezes that these settings have and the next ones lack. */
@@ -194,6 +197,9 @@ public record EnvironmentSettings(
                 relaxed.add("no test for " + String.join(", ", added)
                         + (application.equals(DeliveryDefaults.ALL_APPLICATIONS) ? "" : " in " + application));
         });
+        for (ProtectionGuard each : delivery.guards())
+            if (delivery.protect() && !next.delivery.guards().contains(each))
+                relaxed.add("guard " + each.name() + " removed or changed");
         for (Freeze each : freezes) {
             long from = Math.max(each.fromMillis, nowMillis);
             if (from < each.toMillis

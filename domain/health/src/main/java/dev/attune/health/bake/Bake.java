@@ -10,6 +10,7 @@ import dev.attune.health.work.Period;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,7 @@ public final class Bake {
     // Earlier steps are no evidence: they came before the first write, an undo or a recovery.
     private long fromStep = NEVER;
     private long checkedStep;
+    private Alarm alarm = new Alarm(null, 0, List.of());
     // Since when harm has been waiting for more evidence.
     private long waitingStep = NEVER;
 
@@ -67,6 +69,14 @@ public final class Bake {
     public record Deaths(@Nullable Harm harm, long write, boolean hasInstances) {
         public static final Deaths NONE = new Deaths(null, 0, true);
     }
+
+    /**
+     * What the guards of the team say.
+     *
+     * @param harm null unless one has begun to fire after a write
+     * @param unsettled the names of those that are not known to be quiet
+     */
+    public record Alarm(@Nullable Harm harm, long onsetStep, List<String> unsettled) {}
 
     /**
      * Begins a bake time for a write in a recent step.
@@ -208,6 +218,11 @@ public final class Bake {
         return step > checkedStep;
     }
 
+    /** Takes the state of the team's guards, for the next {@link #check}. */
+    public void noteAlarm(Alarm present) {
+        alarm = present;
+    }
+
     /** Evaluates the steps that have finished. */
     public void check(TrafficLog log, Deaths deaths) {
         long now = log.step();
@@ -281,9 +296,19 @@ public final class Bake {
         Optional<Sighting> ofAll = apply(rule, log, steps)
                 .map(found -> Sighting.of(found, last))
                 .map(found -> past.effects.examine(found, changes.listExcuses(found), rule, log));
-        return findRelapse(log)
+        Optional<Sighting> own = findRelapse(log)
                 .map(relapse -> ofAll.map(each -> each.naming(relapse.write())).orElse(relapse))
                 .or(() -> ofAll);
+        return own.filter(each -> each.harm().isUndoable()).or(this::findAlarm).or(() -> own);
+    }
+
+    /** Nobody knows what a guard measures, so any excuse of a write covers it. */
+    private Optional<Sighting> findAlarm() {
+        if (alarm.harm == null) return Optional.empty();
+        WriteExcuse excuse = changes.listExcuses(Sighting.of(alarm.harm, alarm.onsetStep)).stream()
+                .max(Comparator.naturalOrder())
+                .orElse(WriteExcuse.NONE);
+        return Optional.of(new Sighting(alarm.harm, alarm.onsetStep, excuse, 0));
     }
 
     private Optional<Sighting> findRelapse(TrafficLog log) {
@@ -393,11 +418,14 @@ public final class Bake {
         if (undo != null) undo.observe(finding.harm, log, past.reference);
         // Harm is found after a minute at the earliest. Older steps may be from before it.
         List<Period> sinceHarm = log.readSince(Math.max(fromStep, finding.step - TrafficLog.MINUTE_STEPS));
-        boolean recovered = finding.harm.symptom() == Symptom.DIES
-                ? deaths.harm == null
+        boolean recovered = switch (finding.harm.symptom()) {
+            case DIES ->
+                deaths.harm == null
                         && deaths.hasInstances
-                        && (steps.size() >= TrafficLog.MINUTE_STEPS || !log.isReporting())
-                : RecoveryRule.hasRecovered(finding.harm, sinceHarm, log);
+                        && (steps.size() >= TrafficLog.MINUTE_STEPS || !log.isReporting());
+            case GUARD -> !alarm.unsettled.contains(finding.harm.subject());
+            default -> RecoveryRule.hasRecovered(finding.harm, sinceHarm, log);
+        };
         recovered = recovered && !RecoveryRule.showsSymptom(past.reference, steps);
         if (recovered || isExpired(finding.harm, now - finding.step) || isNowIntended(log, steps, deaths)) {
             end(open, log, recovered);

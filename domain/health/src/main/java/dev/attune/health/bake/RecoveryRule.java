@@ -104,7 +104,8 @@ final class RecoveryRule {
             case ABANDONED -> serves && symptom.measureShare(now) < harm.before() + SHARE_MARGIN / 2;
             case REJECTS, REDIRECTS -> serves && symptom.measureShare(now) < harm.before() + SHARE_MARGIN;
             case SLOWS -> now.meanSeconds() < Math.max(SLOWER_FACTOR * harm.before(), harm.before() + SLOWER_SECONDS);
-            case DIES, UNREADY, SILENT, NEW_ERROR, MULTIPLIES -> 2 * (now.errors() + now.abandoned()) < now.all();
+            case DIES, UNREADY, SILENT, NEW_ERROR, MULTIPLIES, GUARD ->
+                2 * (now.errors() + now.abandoned()) < now.all();
         };
     }
 }

@@ -25,7 +25,7 @@ public enum WriteExcuse {
         return switch (symptom) {
             case REJECTS -> this == SWITCH_OFF || isIntended();
             case REDIRECTS, SLOWS, UNREADY -> isIntended();
-            case DIES, FAILS, ABANDONED, SILENT, NEW_ERROR, MULTIPLIES -> false;
+            case DIES, FAILS, ABANDONED, SILENT, NEW_ERROR, MULTIPLIES, GUARD -> false;
         };
     }
 }

@@ -8,7 +8,7 @@ import java.util.Locale;
 /**
  * A way in which an application does worse than before.
  *
- * @param subject the route or the id of the log template; empty for all requests
+ * @param subject the route, the id of the log template or the name of the guard; empty for all requests
  * @param instances the instances that it is limited to; empty for the whole application
  * @param before a share of the responses, a mean duration in seconds, or else a count that was expected
  * @param count the requests, lines or instances that the figures come from
@@ -62,6 +62,11 @@ public record Harm(
         return new Harm(Symptom.DIES, "", List.of(), instances, died, instances, sure);
     }
 
+    /** Returns the harm of a guard that a team has added to the protection. */
+    public static Harm ofGuard(String name) {
+        return new Harm(Symptom.GUARD, name, List.of(), 0, 1, 1, true);
+    }
+
     /** Returns whether this harm should replace an open finding: it is clearer, or it is sure and the other is of a lesser kind. */
     public boolean exceeds(Harm open) {
         if (!sure) return isUndoable() && !open.isUndoable();
@@ -72,7 +77,7 @@ public record Harm(
     public boolean isUndoable() {
         return switch (symptom) {
             case FAILS, ABANDONED, SILENT, SLOWS -> instances.isEmpty() && !mayBeHarmless();
-            case DIES, UNREADY, REJECTS, REDIRECTS -> sure;
+            case DIES, UNREADY, REJECTS, REDIRECTS, GUARD -> sure;
             case NEW_ERROR, MULTIPLIES -> false;
         };
     }
@@ -145,6 +150,7 @@ public record Harm(
                 requests + " took " + formatDuration(after) + " on average (before: " + formatDuration(before) + ")";
             case MULTIPLIES ->
                 "there were " + requests + ", instead of about " + Math.round(before) + " for the same work";
+            case GUARD -> "guard " + subject + " is firing";
             case NEW_ERROR -> "the log has " + count + " lines of a new error, template " + subject;
         };
     }

@@ -21,7 +21,9 @@ public enum Symptom {
     /** The log has a new kind of error. */
     NEW_ERROR,
     /** The same work makes many more outgoing calls. Only a canary shows this, and the last release cannot read the name. */
-    MULTIPLIES;
+    MULTIPLIES,
+    /** A team's own alert or query fires. */
+    GUARD;
 
     /** Returns the requests that have taken the place of successes; 0 for a symptom without such requests. */
     public double count(Work work) {
@@ -30,7 +32,7 @@ public enum Symptom {
             case REJECTS -> work.refused();
             case ABANDONED -> work.abandoned();
             case REDIRECTS -> work.redirected();
-            case DIES, UNREADY, SILENT, SLOWS, NEW_ERROR, MULTIPLIES -> 0;
+            case DIES, UNREADY, SILENT, SLOWS, NEW_ERROR, MULTIPLIES, GUARD -> 0;
         };
     }
 

@@ -8,11 +8,16 @@ package dev.attune.signals.series;
  * @param presence PromQL that must return a series for the result to count; empty for none
  */
 public record ExternalQuery(Source source, String text, long atMillis, String presence) {
+    /** The result of an alert that waits for the duration of its rule. */
+    public static final double PENDING = 0.5;
+
     /** The system that has the result. */
     public enum Source {
         PROMETHEUS,
         /** The result is 1 while the alert is firing, and otherwise 0. */
-        ALERTMANAGER
+        ALERTMANAGER,
+        /** The same, but from Prometheus if that has the rule, which needs no route to Attune and also gives {@link #PENDING}. */
+        ALERT_RULE
     }
 
     /** Returns an instant query for the present. */

@@ -14,7 +14,7 @@ public final class PromQlSelectors {
     private static final Pattern TOKEN = Pattern.compile(
             "#[^\\n]*+|\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'|`[^`]*+`|\\[[^]]*+]|[0-9.][\\w.]*+|[\\w:]++|[=!]~|!=|\\S");
     private static final Pattern NAME = Pattern.compile("[a-zA-Z_:][\\w:]*+");
-    private static final Pattern INSTANCES = Pattern.compile("\\$(?:canary|group|instances)\\b");
+    private static final Pattern INSTANCES = Pattern.compile("\\$(?:canary|group|instances|env|app)\\b");
     private static final Set<String> OPERATORS =
             Set.of("and", "or", "unless", "atan2", "bool", "offset", "inf", "nan", "anchored", "smoothed");
     private static final Set<String> AFTER_FUNCTION = Set.of("(", "by", "without");
@@ -37,7 +37,7 @@ public final class PromQlSelectors {
     /**
      * Returns a selector for each metric. It omits matchers such as {@code status="500"}, which may rightly match nothing.
      *
-     * @param withInstances whether to keep the matchers that select the updated instances
+     * @param withInstances whether to keep the matchers with placeholders for the application and its updated instances
      */
     public static List<String> list(PromQlTemplate query, boolean withInstances) {
         return new PromQlSelectors(query.text(), withInstances).readAll();

@@ -3,11 +3,13 @@ package dev.attune.autopilot.prometheus;
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.model.text.SpellChecker;
 import dev.attune.signals.series.ExternalQuery;
+import dev.attune.signals.series.PromQlTemplate;
 import dev.attune.signals.series.Reading;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,6 +29,39 @@ record AlertReader(AlertService alerts, PrometheusClient prometheus) {
                 return alerts.read(scope).thenApply(current -> describeUnknown(scope, name, rules, current));
             });
         });
+    }
+
+    /**
+     * Completes with the state of an alert for {@link ExternalQuery.Source#ALERT_RULE}. Only Prometheus knows an earlier state.
+     *
+     * @param known the applications of the cluster. An alert does not count if its labels name another of them, or another environment
+     */
+    CompletableFuture<Reading> readRule(SignalScope scope, ExternalQuery alert, List<SignalScope> known) {
+        return prometheus.listAlertRules(scope.environment()).thenCompose(rules -> {
+            if (!rules.names().contains(alert.text())) return read(scope, alert.text());
+            String matchers = exclude(List.of("app", "application", "service"), known, SignalScope::application, scope)
+                    + exclude(List.of("env", "environment"), known, SignalScope::environment, scope);
+            String state = "max(" + select(alert.text(), "firing", matchers) + ") or max("
+                    + select(alert.text(), "pending", matchers) + ") * " + ExternalQuery.PENDING + " or vector(0)";
+            return prometheus
+                    .query(
+                            scope,
+                            new ExternalQuery(ExternalQuery.Source.PROMETHEUS, state, alert.atMillis(), ""),
+                            List.of())
+                    .thenApply(PrometheusResponse::reading);
+        });
+    }
+
+    private static String exclude(
+            List<String> labels, List<SignalScope> known, Function<SignalScope, String> name, SignalScope own) {
+        String others = PromQlTemplate.matchAny(known.stream()
+                .map(name)
+                .distinct()
+                .filter(each -> !each.equals(name.apply(own)))
+                .toList());
+        return labels.stream()
+                .map(label -> "," + label + "!~\"" + others + "\"")
+                .collect(Collectors.joining());
     }
 
     private static Reading describeUnknown(SignalScope scope, String name, AlertRules rules, FiringAlerts received) {
@@ -73,9 +108,12 @@ record AlertReader(AlertService alerts, PrometheusClient prometheus) {
     }
 
     private CompletableFuture<PrometheusResponse> countFiring(SignalScope scope, String name, String matchers) {
+        return prometheus.query(
+                scope, ExternalQuery.promQl("count(" + select(name, "firing", matchers) + ") or vector(0)"), List.of());
+    }
+
+    private static String select(String name, String state, String matchers) {
         String quoted = name.replace("\\", "\\\\").replace("\"", "\\\"");
-        ExternalQuery firing = ExternalQuery.promQl(
-                "count(ALERTS{alertname=\"" + quoted + "\",alertstate=\"firing\"" + matchers + "}) or vector(0)");
-        return prometheus.query(scope, firing, List.of());
+        return "ALERTS{alertname=\"" + quoted + "\",alertstate=\"" + state + "\"" + matchers + "}";
     }
 }

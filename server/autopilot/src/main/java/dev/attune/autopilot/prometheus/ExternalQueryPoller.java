@@ -72,7 +72,8 @@ public final class ExternalQueryPoller {
 
     private void start(Poll poll) {
         CompletableFuture.completedFuture(poll)
-                .thenCompose(this::fetch)
+                .thenCompose(
+                        _ -> fetch(poll, signals.fleet(poll.scope).cohorts().keySet()))
                 .exceptionally(failure -> new Reading(
                         Double.NaN,
                         0,
@@ -82,10 +83,17 @@ public final class ExternalQueryPoller {
                 .whenComplete((done, failure) -> inFlight.remove(poll));
     }
 
-    private CompletableFuture<Reading> fetch(Poll poll) {
+    /** Runs a query at once, on any node, and does not record its result. */
+    CompletableFuture<Reading> fetch(SignalScope scope, ExternalQuery query, Set<String> instances) {
+        return fetch(new Poll(scope, query), instances);
+    }
+
+    private CompletableFuture<Reading> fetch(Poll poll, Set<String> instances) {
+        if (poll.query.source() == ExternalQuery.Source.ALERT_RULE)
+            return new AlertReader(alerts, prometheus).readRule(poll.scope, poll.query, signals.listConnected());
         if (poll.query.source() == ExternalQuery.Source.ALERTMANAGER)
             return new AlertReader(alerts, prometheus).read(poll.scope, poll.query.text());
-        Set<String> instances = signals.fleet(poll.scope).cohorts().keySet();
+
         Map<String, String> values = Map.of("instances", PromQlTemplate.matchAny(instances));
         long length = PromQlTemplate.measureFilled(poll.query.text(), values)
                 + PromQlTemplate.measureFilled(poll.query.presence(), values);

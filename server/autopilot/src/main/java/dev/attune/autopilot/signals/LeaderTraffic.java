@@ -3,6 +3,8 @@ package dev.attune.autopilot.signals;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.services.autopilot.TrafficSource;
+import dev.attune.signals.series.ExternalQuery;
+import dev.attune.signals.series.Reading;
 import dev.attune.signals.series.Steps;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +14,7 @@ import java.util.function.Function;
 public final class LeaderTraffic implements TrafficSource {
     // Senders commonly report once a minute or more often.
     private static final int SILENT_STEPS_MAX = 9;
+    private static final int POLLED_STEPS = 3;
 
     private final LeaderSignalStore signals;
 
@@ -58,6 +61,17 @@ public final class LeaderTraffic implements TrafficSource {
     @Override
     public Optional<String> findGap(InstanceScope application, long sinceMillis, long nowMillis) {
         return signals.imports().findGap(toScope(application), sinceMillis, nowMillis);
+    }
+
+    @Override
+    public Reading poll(InstanceScope application, ExternalQuery query, long nowMillis) {
+        SignalScope scope = toScope(application);
+        // An application that reports nothing has no store yet.
+        signals.want(scope, "guards", List.of(), List.of());
+        return signals.application(scope).ask(store -> {
+            store.external().register(query, nowMillis + steps().times(POLLED_STEPS));
+            return store.external().read(query, nowMillis);
+        });
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.attune.autopilot.verdicts;
 
 import dev.attune.autopilot.signals.LeaderSignalStore;
+import dev.attune.config.settings.DeliveryDefaults;
+import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.health.guards.GuardSpec;
 import dev.attune.http.Problems;
 import dev.attune.model.Bytes;
@@ -173,7 +175,10 @@ public final class CanaryAnalyzer {
         }
         boolean isProtected = record.kind() == RolloutKind.PROTECTED_WRITE || name.endsWith(FIRST_STAGE);
         StageWatch watch = new StageWatch(dependencies.signals(), specs, times);
-        if (isProtected) watch.protect();
+        if (isProtected)
+            watch.protect(reads.one(EnvironmentSettings.key(record.environment()), ReadLevel.STALE)
+                    .map(stored -> EnvironmentSettings.decode(stored.value()).delivery())
+                    .orElse(DeliveryDefaults.DEFAULT));
         reads.one(RolloutKeys.verdict(record.environment(), record.number()), ReadLevel.STALE)
                 .ifPresent(stored -> watch.takeOver(RolloutRecordCodec.decodeVerdict(stored.value())));
         synchronized (this) {

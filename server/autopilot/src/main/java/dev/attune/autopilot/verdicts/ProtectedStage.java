@@ -7,6 +7,7 @@ import dev.attune.autopilot.signals.LeaderTraffic;
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Excerpts;
+import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.health.canary.CanaryEffect;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.health.canary.CanaryJudge.Decision;
@@ -44,6 +45,7 @@ final class ProtectedStage {
     private static final int EARLY_PART_OF_STEP = 3;
 
     private final LeaderTraffic traffic;
+    private final TestedGuards teamGuards;
     private final Map<SignalScope, CanaryJudge> judges = new HashMap<>();
     // The steps of the rollout in which a canary was found idle.
     private final Set<Long> idleSteps = new TreeSet<>();
@@ -56,6 +58,12 @@ final class ProtectedStage {
 
     ProtectedStage(LeaderSignalStore signals) {
         this.traffic = new LeaderTraffic(signals);
+        this.teamGuards = new TestedGuards(traffic);
+    }
+
+    /** Adds the guards that a team has given its environment. */
+    void guardWith(DeliveryDefaults settings) {
+        teamGuards.use(settings);
     }
 
     /**
@@ -100,6 +108,8 @@ final class ProtectedStage {
                     sides.list(scope, ComparisonSide.CANARY), steps.at(changedMillis), hasHistory, overdue, mayReplace);
             decisions.put(scope, ask(record, scope, nowMillis, (judge, log) -> judge.decide(review, log, stage)));
         });
+        decisions.replaceAll((scope, rest) ->
+                teamGuards.decide(record, scope, sides.list(scope, ComparisonSide.CANARY), rest, overdue, nowMillis));
         SignalScope worst = findWorst(decisions);
         Set<String> canaries = sides.list(worst, ComparisonSide.CANARY);
         VerdictRecord verdict = combine(rollout, decisions, worst, canaries);
@@ -163,6 +173,7 @@ final class ProtectedStage {
             List<String> tested = listWatched(rollout, scope);
             decisions.put(scope, ask(record, scope, nowMillis, (judge, log) -> judge.awaitRecovery(log, step, tested)));
         }
+        decisions.replaceAll((scope, rest) -> teamGuards.awaitRecovery(record, scope, rest, step, nowMillis));
         if (decisions.isEmpty()) return verdict(record, Judgement.WAITING, "no instance is connected");
         return combine(rollout, decisions, findWorst(decisions), Set.of());
     }

@@ -9,6 +9,7 @@ import dev.attune.autopilot.signals.LeaderSignalStore;
 import dev.attune.autopilot.signals.LeaderTraffic;
 import dev.attune.autopilot.signals.QueryTimeout;
 import dev.attune.autopilot.signals.SignalScope;
+import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.health.guards.CanaryCondition;
 import dev.attune.health.guards.GuardSampler;
 import dev.attune.health.guards.GuardSpec;
@@ -113,8 +114,9 @@ final class StageWatch {
     record Finding(VerdictRecord verdict, Bytes evidence) {}
 
     /** Judges the stage like that of a protected write, whichever rollout it belongs to. */
-    void protect() {
+    void protect(DeliveryDefaults settings) {
         protects = true;
+        protection.guardWith(settings);
     }
 
     /** Notes the last verdict of an earlier leader. */

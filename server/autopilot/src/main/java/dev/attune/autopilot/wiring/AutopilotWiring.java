@@ -6,6 +6,7 @@ import dev.attune.autopilot.prometheus.AlertRoutes;
 import dev.attune.autopilot.prometheus.AlertService;
 import dev.attune.autopilot.prometheus.ExternalGuardCheck;
 import dev.attune.autopilot.prometheus.ExternalQueryPoller;
+import dev.attune.autopilot.prometheus.PolledGuardProbe;
 import dev.attune.autopilot.prometheus.PrometheusClient;
 import dev.attune.autopilot.scrape.Scraper;
 import dev.attune.autopilot.signals.DroppedMetrics;
@@ -40,6 +41,7 @@ import dev.attune.services.autopilot.TrafficSource;
 import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.autopilot.TuningSteps;
 import dev.attune.services.concurrent.Futures;
+import dev.attune.services.guards.GuardProbe;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.problems.ProblemSource;
 import dev.attune.services.rollouts.GuardCheck;
@@ -68,6 +70,7 @@ final class AutopilotWiring implements Autopilot {
     private final PrometheusClient prometheus = new PrometheusClient();
     private final PrometheusImport imports;
     private final AlertService alerts;
+    private final ExternalQueryPoller poller;
 
     AutopilotWiring(AutopilotProvider.Host host, AutopilotProvider.Sources sources) {
         this.host = host;
@@ -91,6 +94,13 @@ final class AutopilotWiring implements Autopilot {
         signals.signals().importWith(imports);
         this.access = new SignalService(signals, reads, new Audit(clock));
         this.survey = new LeaderSurvey(signals);
+        this.poller = new ExternalQueryPoller(
+                signals.signals(),
+                prometheus,
+                alerts,
+                host.workers(),
+                clock,
+                host.memory().requests());
     }
 
     @Override
@@ -127,6 +137,11 @@ final class AutopilotWiring implements Autopilot {
                 alerts,
                 sources.instances(),
                 new GuardHistoryCheck(signals, guards, rolloutTimes, clock));
+    }
+
+    @Override
+    public GuardProbe guardProbe() {
+        return new PolledGuardProbe(poller, sources.directory());
     }
 
     @Override
@@ -212,13 +227,7 @@ final class AutopilotWiring implements Autopilot {
         new LogLineRoutes(access).mount(table);
         new AlertRoutes(alerts).mount(table);
         signals.start();
-        ExternalQueryPoller poller = new ExternalQueryPoller(
-                signals.signals(),
-                prometheus,
-                alerts,
-                host.workers(),
-                clock,
-                host.memory().requests());
+
         leader.every(1, "external-queries", () -> Futures.await(poller.pollDue()));
         leader.every(1, "prometheus-import", imports::runRound);
         new Scraper(

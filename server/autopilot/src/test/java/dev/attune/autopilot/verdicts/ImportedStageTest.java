@@ -3,6 +3,7 @@ package dev.attune.autopilot.verdicts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.autopilot.imports.ScrapedFleet;
+import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.health.canary.CanaryJudge;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.rollout.Judgement;
@@ -59,7 +60,7 @@ final class ImportedStageTest {
             RolloutRecord record = RolloutRecord.created(seed + 1, plan, Phase.PENDING, fleet.nowMillis())
                     .movedToStage(0, place.applyAsLong(canary), "", fleet.nowMillis());
             StageWatch watch = new StageWatch(fleet.store, CanaryJudge.GUARDS, new RolloutTimes(Steps.DEFAULT));
-            watch.protect();
+            watch.protect(DeliveryDefaults.DEFAULT);
             for (int second = 0; second < 400; second++) {
                 script.run(fleet, canary, second);
                 VerdictRecord verdict = watch.check(new Rollout(record, 1, targets), fleet.nowMillis())

@@ -148,8 +148,14 @@ final class ServiceWiring {
                 .mount(table);
 
         SettingsService settings = new SettingsService(reads, audit);
-        new SettingsRoutes(settings, fileServices.pipeline().rules()).mount(table);
-        new RuleRoutes(new RuleService(reads, fileServices.pipeline().rules(), audit, autopilot.survey(), instances))
+        new SettingsRoutes(settings, fileServices.pipeline().rules(), autopilot.guardProbe()).mount(table);
+        new RuleRoutes(new RuleService(
+                        reads,
+                        fileServices.pipeline().rules(),
+                        audit,
+                        autopilot.survey(),
+                        instances,
+                        autopilot.guardProbe()))
                 .mount(table);
         ReleaseRetention retention = new ReleaseRetention(
                 reads, audit, clock, fileServices.pipeline().rolloutIndex());

@@ -2,6 +2,7 @@ package dev.attune.services.autopilot;
 
 import dev.attune.http.RouteTable;
 import dev.attune.http.metrics.MetricsText;
+import dev.attune.services.guards.GuardProbe;
 import dev.attune.services.problems.ProblemSource;
 import dev.attune.services.rollouts.GuardCheck;
 import dev.attune.services.rollouts.MeasuredInstances;
@@ -14,6 +15,8 @@ import java.util.Map;
 public interface Autopilot {
     /** Returns the check that a rollout's guards must pass before it starts. */
     GuardCheck guardCheck();
+
+    GuardProbe guardProbe();
 
     InstanceMetricSink metricSink();
 

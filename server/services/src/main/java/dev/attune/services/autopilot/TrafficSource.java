@@ -2,6 +2,8 @@ package dev.attune.services.autopilot;
 
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.health.work.TrafficLog;
+import dev.attune.signals.series.ExternalQuery;
+import dev.attune.signals.series.Reading;
 import dev.attune.signals.series.Steps;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +35,11 @@ public interface TrafficSource {
     /** Returns why the traffic of such an application has been missing at some time since {@code sinceMillis}. */
     default Optional<String> findGap(InstanceScope application, long sinceMillis, long nowMillis) {
         return Optional.empty();
+    }
+
+    /** Returns the newest result of a query for an application, and has it polled in the next steps. */
+    default Reading poll(InstanceScope application, ExternalQuery query, long nowMillis) {
+        return new Reading(Double.NaN, 0, 0, "nobody judges rollouts here");
     }
 
     /** Runs a function on an application's log, which is empty if it has reported nothing. The function must not block, or retain the log. */

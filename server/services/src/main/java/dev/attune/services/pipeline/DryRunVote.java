@@ -7,6 +7,8 @@ import dev.attune.api.apply.VoteResponse;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.release.StoredRelease;
+import dev.attune.config.settings.DeliveryDefaults;
+import dev.attune.config.settings.ProtectionGuard;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
@@ -29,15 +31,17 @@ import java.util.stream.Stream;
  *
  * @param summary one sentence, which names the instance and its reason after a rejection
  * @param warnings what the forecast does not cover, and other warnings
+ * @param guards those of the protection that would count
  */
 public record DryRunVote(
         Outcome outcome,
         String summary,
         List<VoteResponse.Key> forecast,
         List<CodedWarning> warnings,
-        RequiredChecks checks) {
+        RequiredChecks checks,
+        List<ProtectionGuard> guards) {
     public DryRunVote(Outcome outcome, String summary, List<VoteResponse.Key> forecast, List<CodedWarning> warnings) {
-        this(outcome, summary, forecast, warnings, RequiredChecks.UNPROTECTED);
+        this(outcome, summary, forecast, warnings, RequiredChecks.UNPROTECTED, List.of());
     }
 
     public static final DryRunVote NO_VOTERS = unchecked("no voting instance reads these files");
@@ -80,12 +84,22 @@ public record DryRunVote(
                 summary,
                 forecast,
                 Stream.concat(warnings.stream(), further.stream()).toList(),
-                checks);
+                checks,
+                guards);
     }
 
     /** Returns this vote with the checks that the write would get. */
     public DryRunVote withChecks(RequiredChecks required) {
-        return new DryRunVote(outcome, summary, forecast, warnings, required);
+        return new DryRunVote(outcome, summary, forecast, warnings, required, guards);
+    }
+
+    /** Returns this vote with the guards of the applications that own the files or have voted. */
+    DryRunVote withGuards(DeliveryDefaults settings, Stream<String> owners) {
+        List<ProtectionGuard> own = Stream.concat(owners, forecast.stream().map(VoteResponse.Key::application))
+                .flatMap(each -> settings.listGuards(each).stream())
+                .distinct()
+                .toList();
+        return new DryRunVote(outcome, summary, forecast, warnings, checks, own);
     }
 
     /** Omits the forecasts of applications that import a changed file, and that the caller may not see. */
@@ -105,6 +119,12 @@ public record DryRunVote(
                 visible,
                 ApiValues.emptyToNull(List.copyOf(all)),
                 checks == RequiredChecks.UNPROTECTED ? null : checks.word(),
+                ApiValues.emptyToNull(guards.stream()
+                        .filter(each -> each.application().equals(DeliveryDefaults.ALL_APPLICATIONS)
+                                || caller.rights().allows(Verb.READ, environment, each.application(), ""))
+                        .map(ProtectionGuard::name)
+                        .distinct()
+                        .toList()),
                 outcome == Outcome.ABSTAINED ? true : null);
     }
 }

@@ -4,6 +4,7 @@ import dev.attune.api.warnings.CodedWarning;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.AttuneException;
@@ -81,9 +82,16 @@ public final class DryRuns {
 
     /** Asks the instances about writes that were planned at this revision and will not be committed. */
     public DryRunVote vote(String environment, List<Operation> writes, long revision) {
+        EnvironmentSettings settings = admitter.store
+                .one(EnvironmentSettings.key(environment), ReadLevel.STALE)
+                .map(each -> EnvironmentSettings.decode(each.value()))
+                .orElse(EnvironmentSettings.NONE);
         return pipeline.delivery
                 .voteOnDryRun(environment, writes, revision, listPrivateOwners(writes, revision))
-                .warnOfTunedValues(admitter.declared, writes, revision);
+                .warnOfTunedValues(admitter.declared, writes, revision)
+                .withGuards(
+                        settings.delivery(),
+                        ProposedWrite.of(writes, revision).listFiles().stream().map(Coordinate::application));
     }
 
     /** Returns the applications with a written file that is private after these writes. The owner of a public file needs no instance. */

@@ -27,6 +27,7 @@ public record Rule(Kind kind, String environment, String application, String fil
         KILL_SWITCH,
         APPROVALS,
         UNTESTED_KEY,
+        GUARD,
         FREEZE,
         EMERGENCY_POLICY,
         CHANNEL,

@@ -8,6 +8,7 @@ import dev.attune.config.schema.FileSchema;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.config.settings.ProtectionGuard;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Audience;
@@ -133,6 +134,13 @@ public final class RuleChecker {
                     && !patterns.equals(before.delivery().untestedKeys().get(application)))
                 checkSaved(caller, environment, application, rule -> rule.kind() == Rule.Kind.UNTESTED_KEY);
         });
+        for (ProtectionGuard each : after.delivery().guards()) {
+            if (each.application().equals(DeliveryDefaults.ALL_APPLICATIONS)
+                    || before.delivery().guards().contains(each)) continue;
+            Coverage whole = coverName(caller.rights(), environment, each.application());
+            if (whole.isEmpty())
+                new Rule(Rule.Kind.GUARD, environment, each.application(), "", each.name(), whole).warn();
+        }
         after.emergencyPolicies().stream()
                 .filter(each -> !before.emergencyPolicies().contains(each))
                 .map(each -> each.split("/", 2)[0])

@@ -7,10 +7,12 @@ import dev.attune.api.settings.EnvironmentSettingsRequest;
 import dev.attune.api.settings.EnvironmentSettingsResponse;
 import dev.attune.api.settings.FileSettingsRequest;
 import dev.attune.api.settings.FileSettingsResponse;
+import dev.attune.api.settings.GuardSetting;
 import dev.attune.config.settings.BakeSettings;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.config.settings.ProtectionGuard;
 import dev.attune.config.settings.TuningBudgets;
 import dev.attune.config.settings.WriteStrategy;
 import java.time.Instant;
@@ -64,7 +66,19 @@ public final class SettingsJson {
                 bake.seconds() == BakeSettings.DEFAULT.seconds() ? null : bake.seconds(),
                 bake.undo() ? true : null,
                 delivery.protect() ? true : null,
-                delivery.untestedKeys().isEmpty() ? null : delivery.untestedKeys());
+                delivery.untestedKeys().isEmpty() ? null : delivery.untestedKeys(),
+                ApiValues.emptyToNull(
+                        delivery.guards().stream().map(SettingsJson::toResponse).toList()));
+    }
+
+    private static GuardSetting toResponse(ProtectionGuard guard) {
+        return new GuardSetting(
+                guard.application().equals(DeliveryDefaults.ALL_APPLICATIONS) ? null : guard.application(),
+                guard.name(),
+                guard.alert(),
+                guard.promql(),
+                guard.limit(),
+                guard.lowerLimit() ? "down" : null);
     }
 
     /** Keeps the format and the environment-specific keys if the body has none. */
@@ -78,7 +92,7 @@ public final class SettingsJson {
                 Objects.requireNonNullElse(body.environmentKeys(), current.environmentKeys()));
     }
 
-    /** Keeps the approvals of applications, the protection, its untested keys and the bake time if the body has none. */
+    /** Keeps the approvals of applications, the protection, its untested keys and guards, and the bake time if the body has none. */
     public static EnvironmentSettings toSettings(EnvironmentSettingsRequest body, EnvironmentSettings current) {
         return new EnvironmentSettings(
                 requireNonNullElse(body.approvals(), 0),
@@ -94,7 +108,12 @@ public final class SettingsJson {
                         requireNonNullElse(body.voteSeconds(), DeliveryDefaults.DEFAULT.voteSeconds()),
                         requireNonNullElse(body.protect(), current.delivery().protect()),
                         requireNonNullElse(
-                                body.untestedKeys(), current.delivery().untestedKeys())),
+                                body.untestedKeys(), current.delivery().untestedKeys()),
+                        body.guards() == null
+                                ? current.delivery().guards()
+                                : body.guards().stream()
+                                        .map(SettingsJson::toGuard)
+                                        .toList()),
                 toPolicyNames(ApiValues.orEmpty(body.emergencyPolicies())),
                 requireNonNullElse(body.applicationApprovals(), current.applicationApprovals()),
                 new BakeSettings(
@@ -102,6 +121,19 @@ public final class SettingsJson {
                                 body.bakeSeconds(), current.bakeOrDefault().seconds()),
                         requireNonNullElse(
                                 body.bakeUndo(), current.bakeOrDefault().undo())));
+    }
+
+    private static ProtectionGuard toGuard(GuardSetting body) {
+        String worse = requireNonNullElse(body.worse(), "up");
+        if (!List.of("up", "down").contains(worse))
+            throw new IllegalArgumentException("worse: " + worse + " (expected: up or down)");
+        return new ProtectionGuard(
+                requireNonNullElse(body.application(), DeliveryDefaults.ALL_APPLICATIONS),
+                requireNonNullElse(body.name(), ""),
+                body.alert(),
+                body.promql(),
+                body.limit(),
+                worse.equals("down"));
     }
 
     private static List<String> toPolicyNames(List<String> names) {

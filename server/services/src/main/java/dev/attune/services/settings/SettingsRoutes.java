@@ -17,6 +17,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileRequests;
+import dev.attune.services.guards.GuardProbe;
 import dev.attune.services.keyspace.EditedValue;
 import dev.attune.services.rules.RuleChecker;
 
@@ -24,8 +25,10 @@ import dev.attune.services.rules.RuleChecker;
 public final class SettingsRoutes implements Routes {
     private final SettingsService settings;
     private final RuleChecker rules;
+    private final GuardProbe guards;
 
-    public SettingsRoutes(SettingsService settings, RuleChecker rules) {
+    public SettingsRoutes(SettingsService settings, RuleChecker rules, GuardProbe guards) {
+        this.guards = guards;
         this.rules = rules;
         this.settings = settings;
     }
@@ -109,7 +112,15 @@ public final class SettingsRoutes implements Routes {
         SettingsService.Updated<EnvironmentSettings> done = settings.updateEnvironment(
                 request.principal(),
                 environment,
-                current -> FileRequests.checked(() -> SettingsJson.toSettings(body, current)));
+                current -> FileRequests.checked(() -> {
+                    EnvironmentSettings next = SettingsJson.toSettings(body, current);
+                    guards.requireResults(
+                            environment,
+                            next.delivery().guards().stream()
+                                    .filter(each -> !current.delivery().guards().contains(each))
+                                    .toList());
+                    return next;
+                }));
         EnvironmentSettings wanted = done.after();
         rules.checkSaved(request.principal(), environment, done.before(), wanted);
         return Reply.json(200, SettingsJson.toResponse(wanted))

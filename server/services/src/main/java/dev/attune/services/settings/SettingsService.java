@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Reads and writes the settings of files and environments, and checks the caller's permissions. Thread-safe. The reads
@@ -177,6 +178,7 @@ public final class SettingsService {
             EnvironmentSettings next = edit.apply(stored.get());
             if (!next.delivery().untestedKeys().isEmpty())
                 reads.requireCurrentFormat("A list of keys that need no test");
+            if (!next.delivery().guards().isEmpty()) reads.requireCurrentFormat("A guard of the protection");
             List<String> relaxed = stored.get().listRelaxedBy(next, audit.millis());
             List<Operation> writes = new ArrayList<>();
             writes.add(Operation.Put.of(key, next.encode()));
@@ -199,6 +201,9 @@ public final class SettingsService {
                 + (settings.delivery().untestedKeys().isEmpty()
                         ? ""
                         : " untestedKeys=" + settings.delivery().untestedKeys())
+                + settings.delivery().guards().stream()
+                        .map(each -> " guard=" + each.application() + ":" + each.name())
+                        .collect(Collectors.joining())
                 + (settings.bake() == null
                         ? ""
                         : " bakeSeconds=" + settings.bake().seconds() + " bakeUndo="

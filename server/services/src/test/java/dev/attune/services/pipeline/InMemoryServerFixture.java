@@ -18,6 +18,7 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.changes.ChangeRoutes;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.files.FileRoutes;
+import dev.attune.services.guards.GuardProbe;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreKeyspace;
@@ -75,7 +76,7 @@ abstract class InMemoryServerFixture {
         new PublishRoutes(files.publisher(), files.reader()).mount(table);
         new FileRoutes(files.reader()).mount(table);
         new CanaryRoutes(files.canaries(), files.reader()).mount(table);
-        new SettingsRoutes(new SettingsService(store, audit), files.pipeline().rules()).mount(table);
+        new SettingsRoutes(new SettingsService(store, audit), files.pipeline().rules(), GuardProbe.NONE).mount(table);
         new ChangeRoutes(new ChangeService(store, files.pipeline(), rollouts.service(), audit, clock)).mount(table);
         new EffectiveRoutes(new SharedSubscriptions(keyspace, workers), files.reader(), new SecretReadLog(store, audit))
                 .mount(table);

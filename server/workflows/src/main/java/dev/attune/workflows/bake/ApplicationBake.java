@@ -46,6 +46,7 @@ final class ApplicationBake {
     private final Steps steps;
     private final Bake bake;
     private final HarmReporter reporter;
+    private final BakedGuards guards;
     private final Map<Long, TracedWrite> writes = new LinkedHashMap<>();
     private final Map<Long, Long> untilMillis = new HashMap<>();
     // The first tuning step after each write.
@@ -61,6 +62,7 @@ final class ApplicationBake {
         this.steps = context.traffic().steps();
         this.bake = bake;
         this.reporter = new HarmReporter(application, context);
+        this.guards = new BakedGuards(application, context.traffic());
         this.inherited = inherited;
         this.stored = inherited;
     }
@@ -211,6 +213,7 @@ final class ApplicationBake {
         if (bake.isDue(steps.at(nowMillis))) {
 
             Bake.Deaths deaths = readDeaths(view, hasInstances, nowMillis);
+            bake.noteAlarm(guards.check(view, writes.values(), nowMillis));
             changeBake(nowMillis, log -> bake.check(log, deaths));
         }
         bake.finding()
@@ -358,6 +361,7 @@ final class ApplicationBake {
                         () -> reporter.end(bake.hasRecovered()));
 
         boolean reports = bake.past().hasWork()
+                || !guards.isEmpty()
                 || readTraffic(nowMillis, TrafficLog::isReporting)
                 || context.traffic().findGap(application, nowMillis, nowMillis).isPresent();
         verdicts.forEach((number, verdict) -> {
@@ -367,7 +371,10 @@ final class ApplicationBake {
             else if (write != null && verdict.equals(BakeVerdict.CLEARED)) storeCleared(view, write);
             else if ((write == null || !write.isTuningStep())
                     && (untilMillis.containsKey(number) || verdict.result() == BakeVerdict.Result.WORSE))
-                storeResult(view, number, write == null ? verdict : requireTraffic(verdict, write, nowMillis));
+                storeResult(
+                        view,
+                        number,
+                        write == null ? verdict : guards.complete(number, requireTraffic(verdict, write, nowMillis)));
         });
         writes.keySet().removeIf(each -> !bake.concerns(each));
         untilMillis.keySet().retainAll(writes.keySet());

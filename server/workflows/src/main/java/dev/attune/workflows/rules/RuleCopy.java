@@ -1,7 +1,9 @@
 package dev.attune.workflows.rules;
 
 import dev.attune.config.record.Records;
+import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.config.settings.ProtectionGuard;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
@@ -60,17 +62,30 @@ final class RuleCopy {
     private void copySettings() {
         EnvironmentSettings settings = RuleChecker.readSettings(view, environment);
         Map<String, List<String>> untested = settings.delivery().untestedKeys();
-        EnvironmentSettings next = settings.withUntestedKeys(
-                target,
-                Stream.of(target, application)
-                        .flatMap(each -> untested.getOrDefault(each, List.of()).stream())
-                        .toList());
+        DeliveryDefaults delivery = settings.delivery()
+                .withUntestedKeys(
+                        target,
+                        Stream.of(target, application)
+                                .flatMap(each -> untested.getOrDefault(each, List.of()).stream())
+                                .toList());
+        EnvironmentSettings next = settings.withDelivery(delivery.withGuards(copyGuards(delivery.guards())));
         int before = settings.forApplications(List.of(application)).approvals();
         int after = settings.forApplications(List.of(target)).approvals();
         if (before > after
                 || (before == after && settings.applicationApprovals().containsKey(application)))
             next = next.withApprovals(target, before);
         if (!next.equals(settings)) put(EnvironmentSettings.key(environment), next.encode());
+    }
+
+    /** The target keeps its own guard of the same name. */
+    private List<ProtectionGuard> copyGuards(List<ProtectionGuard> all) {
+        Stream<ProtectionGuard> copies = all.stream()
+                .filter(each -> each.application().equals(application)
+                        && all.stream()
+                                .noneMatch(own -> own.application().equals(target)
+                                        && own.name().equals(each.name())))
+                .map(each -> each.withApplication(target));
+        return Stream.concat(all.stream(), copies).toList();
     }
 
     private void extendChannel(KeyValue stored) {

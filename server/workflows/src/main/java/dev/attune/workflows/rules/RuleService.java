@@ -8,6 +8,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.autopilot.TrafficSurvey;
+import dev.attune.services.guards.GuardProbe;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.Transactions;
@@ -24,8 +25,13 @@ public final class RuleService {
     private final ProtectionRules protection;
 
     public RuleService(
-            KeyspaceClient store, RuleChecker checker, Audit audit, TrafficSurvey survey, InstanceDirectory instances) {
-        this.protection = new ProtectionRules(survey, instances);
+            KeyspaceClient store,
+            RuleChecker checker,
+            Audit audit,
+            TrafficSurvey survey,
+            InstanceDirectory instances,
+            GuardProbe guards) {
+        this.protection = new ProtectionRules(survey, instances, guards);
         this.store = store;
         this.checker = checker;
         this.audit = audit;

@@ -199,6 +199,31 @@ class ConsoleAdministrationIT extends ConsoleFixture {
     }
 
     @Test
+    void guardOfTheProtection_outlastsAnUpdate_andIsRemoved() throws Exception {
+        server.put("guarded", "shop", "a.yaml", "v: 1\n");
+        api(
+                "POST",
+                "envs/guarded/apps/shop/alerts",
+                "{\"alerts\": [{\"status\": \"resolved\", \"labels\": {\"alertname\": \"ReplicaLag\"}}]}");
+        api(
+                "PUT",
+                "envs/guarded/settings",
+                "{\"protect\": true, \"guards\": [{\"application\": \"shop\", \"name\": \"lag\", \"alert\": \"ReplicaLag\"}]}");
+        browser.open("envs/guarded/settings");
+        browser.sees("lag: the test and the bake time of every write");
+        browser.fill("Keys that need no test", "texts");
+        browser.press("Control+Enter");
+        browser.sees("Saved");
+        assertThat(api("GET", "envs/guarded/settings", "").path("guards")).hasSize(1);
+
+        browser.clickInRow("ReplicaLag", "Remove");
+        browser.confirm("Remove");
+
+        browser.holds("!document.body.innerText.includes('ReplicaLag')");
+        assertThat(api("GET", "envs/guarded/settings", "").has("guards")).isFalse();
+    }
+
+    @Test
     void auditSearch_continuesAfterAnEmptyPage() throws Exception {
         server.put("aged", "shop", "a.yaml", "v: 1\n");
         browser.page()

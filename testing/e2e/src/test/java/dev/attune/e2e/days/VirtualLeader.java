@@ -4,10 +4,14 @@ import dev.attune.access.Principal;
 import dev.attune.access.Role;
 import dev.attune.api.overview.HarmList;
 import dev.attune.api.overview.HistoryPage;
+import dev.attune.autopilot.prometheus.AlertNotification;
+import dev.attune.autopilot.prometheus.AlertService;
+import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.config.instance.CrashReport;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.config.settings.ProtectionGuard;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.Membership;
@@ -204,6 +208,23 @@ final class VirtualLeader implements VotePeers, VoterCensus.Members, PeerChannel
     /** Sets a key, as {@code attune set} does. Fails with {@code OVERLOADED} while the write has to wait. */
     void set(String author, String key, String value) {
         files.publisher().set(administrator(author), FILE, key, value, WriteOptions.because(""));
+    }
+
+    void addGuard(ProtectionGuard guard) {
+        new SettingsService(store, audit)
+                .updateEnvironment(
+                        OPERATOR,
+                        FILE.environment(),
+                        old -> old.withDelivery(old.delivery().withGuards(List.of(guard))));
+    }
+
+    /** Receives what Alertmanager sends for the shop. */
+    void receiveAlert(String name, boolean isFiring) {
+        new AlertService(store, clock)
+                .receive(
+                        OPERATOR,
+                        new SignalScope(FILE.environment(), FILE.application()),
+                        new AlertNotification(List.of(new AlertNotification.Entry(name, name, isFiring))));
     }
 
     List<HistoryPage.Write> listWrites() {

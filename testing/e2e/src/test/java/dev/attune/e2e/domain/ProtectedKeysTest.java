@@ -188,6 +188,7 @@ final class ProtectedKeysTest extends SharedNodeFixture {
                     KILL_SWITCH,
                     APPROVALS,
                     UNTESTED_KEY,
+                    GUARD,
                     FREEZE,
                     EMERGENCY_POLICY,
                     CHANNEL,

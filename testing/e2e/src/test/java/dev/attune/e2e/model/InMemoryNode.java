@@ -29,6 +29,7 @@ import dev.attune.services.changes.TimeRollbackService;
 import dev.attune.services.delivery.SteppedProtection;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileRoutes;
+import dev.attune.services.guards.GuardProbe;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.ReportingInstances;
 import dev.attune.services.keyspace.Keyspace;
@@ -145,7 +146,7 @@ final class InMemoryNode {
         new FileRoutes(files.reader()).mount(routes);
         new PublishRoutes(files.publisher(), files.reader()).mount(routes);
         new CanaryRoutes(files.canaries(), files.reader()).mount(routes);
-        new SettingsRoutes(settings, files.pipeline().rules()).mount(routes);
+        new SettingsRoutes(settings, files.pipeline().rules(), GuardProbe.NONE).mount(routes);
         SteppedRollouts.mountRoutes(parts, routes);
         new ChangeRoutes(changes).mount(routes);
         new DraftRoutes(new DraftService(store, files.reader())).mount(routes);

@@ -29,7 +29,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -121,6 +125,67 @@ final class PrometheusIT {
         assertThat(harmless.code()).as(harmless.text()).isZero();
         checkUnevaluatedGuards(cluster, directory);
         checkPolicies(cluster, terminal, directory);
+    }
+
+    @Test
+    @OnlyInLongRun
+    void queriesAndAlerts_joinTheProtection(@TempDir Path directory) throws Exception {
+        int port = Ports.free();
+        ServerCluster cluster = ServerCluster.prepare(1, directory)
+                .withArguments("--metric-step-ms", "1000", "--prometheus", "http://127.0.0.1:" + port);
+        started.push(cluster);
+        cluster.start();
+        TuneTerminal terminal = new TuneTerminal(cluster, directory, "prod/orders/lag");
+        InProcessCli cli = new InProcessCli(directory, String.join(",", cluster.endpoints()), cluster.token());
+        terminal.attune("broken: false\nbatch: true\nexport: true\n", "put", FILE);
+        connectInstances(cluster);
+        startMonitoring(cluster, directory, port);
+        RestClient rest = cluster.leader().rest(cluster.token());
+        // The log of a worker is enough for a canary.
+        ScheduledExecutorService logger = Executors.newSingleThreadScheduledExecutor();
+        started.push(logger::shutdownNow);
+        var _ = logger.scheduleAtFixedRate(
+                () -> instances.keySet().forEach(id -> sendLogLine(rest, id)), 0, 500, TimeUnit.MILLISECONDS);
+        terminal.until(() -> protect(cli, "--guard", ERRORS).text().contains("a canary and the bake time"));
+
+        assertThat(protect(cli, "--guard", "a=alert:Faling").text()).contains("nearest names: Failing");
+        assertThat(protect(cli, "--guard", "c=promql:eror_share > 0.1").text()).contains("cannot pass", "no series");
+        assertThat(protect(cli, "--guard", "c=promql:sum(error_share > 0.1").text())
+                .contains("parse error");
+        assertThat(cli.run("", "set", FILE, "broken", "limit").code()).isZero();
+        assertThat(cli.run("", "set", FILE, "broken", "true").text())
+                .contains("in its second test too", "guard errors: the query returned 0.5");
+
+        // Alertmanager has never sent these alerts, and the first never gets past pending.
+        protect(cli, "--remove-guard", "errors", "--guard", "failing=alert:Failing", "--guard", "old=alert:Unrouted");
+        terminal.until(() -> protect(cli).text().contains("the test and the bake time"));
+        assertThat(cli.run("", "set", FILE, "broken=true", "other=1").text())
+                .contains("in its second test too", "the alert Failing is pending");
+
+        protect(cli, "--remove-guard", "failing", "--guard", "lag=promql:replica_lag > 30");
+        assertThat(cli.run("", "set", FILE, "broken", "later").text())
+                .contains("guard old was not checked: it was already firing");
+        lag = 60;
+        terminal.until(() -> values("broken").equals(Set.of("limit")));
+        terminal.until(() -> rest.call("GET", "/api/v1/envs/prod/harm", "").contains("guard lag is firing"));
+    }
+
+    private static ProcessResult protect(InProcessCli cli, String... options) {
+        return cli.run(
+                "",
+                Stream.concat(Stream.of("environment", "protect", "prod"), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private static void sendLogLine(RestClient rest, String instance) {
+        try {
+            rest.call(
+                    "POST",
+                    "/v1/logs/jsonl?environment=prod&application=orders&instance=" + instance,
+                    "{\"level\": \"INFO\", \"msg\": \"done\"}");
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private void checkUnevaluatedGuards(ServerCluster cluster, Path directory) throws Exception {
@@ -244,7 +309,7 @@ final class PrometheusIT {
                         cluster.endpoints().get(0), cluster.token()));
         Files.writeString(
                 directory.resolve("rules.yml"),
-                "groups: [{name: g, rules: [{alert: ReplicaLag, expr: 'replica_lag > 30'}, {alert: Unrouted, expr: 'vector(1)'}, {alert: Shared, expr: 'vector(1)', labels: {app: billing}}, {alert: Silenced, expr: 'vector(1) > 2'}]}]");
+                "groups: [{name: g, rules: [{alert: ReplicaLag, expr: 'replica_lag > 30'}, {alert: Unrouted, expr: 'vector(1)'}, {alert: Shared, expr: 'vector(1)', labels: {app: billing}}, {alert: Silenced, expr: 'vector(1) > 2'}, {alert: Failing, expr: 'error_share > 0.1', for: 1h}]}]");
         Files.writeString(directory.resolve("prometheus.yml"), """
                 global: {scrape_interval: 1s, evaluation_interval: 1s}
                 rule_files: [rules.yml]

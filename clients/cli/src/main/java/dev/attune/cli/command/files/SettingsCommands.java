@@ -317,7 +317,8 @@ public final class SettingsCommands {
                     readBakeSeconds(),
                     bakeUndo == null && Objects.equals(readBakeSeconds(), 0) ? Boolean.FALSE : bakeUndo,
                     null,
-                    changesUntestedKeys() ? UntestedKeys.update(old.untestedKeys(), untestedKeys, testedKeys) : null);
+                    changesUntestedKeys() ? UntestedKeys.update(old.untestedKeys(), untestedKeys, testedKeys) : null,
+                    null);
         }
 
         private boolean changesUntestedKeys() {

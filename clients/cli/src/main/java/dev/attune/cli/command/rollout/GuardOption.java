@@ -3,14 +3,17 @@ package dev.attune.cli.command.rollout;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.attune.api.settings.GuardSetting;
 import dev.attune.cli.output.CliJson;
+import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A guard as it is written on the command line: {@code p95=quantile(0.95, latency_seconds{}, 20s);margin=10%}, {@code
  * errors=counts:failed_total{}/all_total{}}, or {@code new-errors}.
  */
-final class GuardOption {
+public final class GuardOption {
     private static final String COUNTS = "counts:";
     private static final String PROMQL = "promql:";
     private static final String HTTP = "http:";
@@ -19,6 +22,9 @@ final class GuardOption {
     private static final Pattern SETTING_SEPARATOR = Pattern.compile(";(?=[^\"'`]*$)");
     private static final String EXPECTED =
             " (expected: default, NAME=EXPRESSION, NAME=counts:EVENTS[/TOTAL], NAME=promql:QUERY, NAME=alert:ALERT or new-errors, then ;margin=10%;worse=down)";
+
+    private static final Set<String> PROTECTION_FIELDS =
+            Set.of("name", "critical", "alert", "promql", "limit", "worse");
 
     private GuardOption() {}
 
@@ -43,6 +49,30 @@ final class GuardOption {
         }
         for (int i = 1; i < parts.length; i++) setting(guard, parts[i].strip(), text);
         return guard;
+    }
+
+    /**
+     * Returns a guard of the protection.
+     *
+     * @param application null for all
+     */
+    public static GuardSetting parseForProtection(String text, @Nullable String application) {
+        JsonNode guard = parse(text);
+        String limit = guard.path("limit").asText("");
+        if (!(guard.has("promql") || guard.has("alert"))
+                || !guard.path("critical").asBoolean()
+                || !guard.properties().stream().allMatch(each -> PROTECTION_FIELDS.contains(each.getKey()))
+                || !limit.matches("|-?\\d*\\.?\\d+(?:[eE][+-]?\\d+|%)?"))
+            throw new IllegalArgumentException(
+                    "--guard: " + text
+                            + " (expected: NAME=alert:ALERT, NAME=promql:CONDITION, or NAME=promql:QUERY, then ;limit=0.1;worse=down)");
+        return new GuardSetting(
+                application,
+                guard.path("name").asText(),
+                guard.path("alert").textValue(),
+                guard.path("promql").textValue(),
+                guard.has("limit") ? Double.valueOf(limit.replace("%", "e-2")) : null,
+                guard.path("worse").textValue());
     }
 
     /** A slash divides two selectors; one within quotes belongs to a value. */

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** The environment settings that come with an import. They are stored last, because they may forbid the import's releases. */
 final class ImportedRules {
     private static final EnvironmentSettingsResponse UNSET = new EnvironmentSettingsResponse(
-            0, List.of(), 0, 0, null, null, null, null, null, null, null, null, null, null);
+            0, List.of(), 0, 0, null, null, null, null, null, null, null, null, null, null, null);
 
     private final ApiClient client;
     private final ApiPath path;
@@ -45,7 +45,7 @@ final class ImportedRules {
         if (differ() && isStored(replace)) ConditionalUpdate.replace(client, path, present, wanted);
     }
 
-    /** Stores the settings, but keeps the freezes and the higher approvals that the environment has. */
+    /** Stores the settings, but keeps the freezes, the guards and the higher approvals that the environment has. */
     void storeStricter() {
         if (!differ()) return;
         EnvironmentSettingsResponse own = CliJson.read(present, EnvironmentSettingsResponse.class);
@@ -76,7 +76,8 @@ final class ImportedRules {
                         next.bakeSeconds(),
                         next.bakeUndo(),
                         next.protect(),
-                        next.untestedKeys())));
+                        next.untestedKeys(),
+                        own.guards() == null ? next.guards() : own.guards())));
     }
 
     private boolean isStored(boolean replace) {

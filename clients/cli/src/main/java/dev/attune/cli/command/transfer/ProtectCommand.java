@@ -1,17 +1,27 @@
 package dev.attune.cli.command.transfer;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.attune.api.ApiValues;
 import dev.attune.api.catalog.RuleList;
 import dev.attune.api.rollouts.ProtectedWrites;
+import dev.attune.api.settings.EnvironmentSettingsResponse;
+import dev.attune.api.settings.GuardSetting;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.api.ConditionalUpdate;
+import dev.attune.cli.command.rollout.GuardOption;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.RuleReport;
 import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,13 +42,33 @@ final class ProtectCommand extends BaseCommand {
     @Option(names = "--off", description = "Turn the protection off.")
     boolean off;
 
+    @Option(
+            names = "--guard",
+            paramLabel = "GUARD",
+            description =
+                    "Also stop or undo a write if your own alert or query fires: NAME=alert:ALERT, NAME=promql:CONDITION or 'NAME=promql:QUERY;limit=N'. Repeatable.")
+    List<String> added = new ArrayList<>();
+
+    @Option(names = "--remove-guard", paramLabel = "NAME", description = "Remove a guard. Repeatable.")
+    List<String> removed = new ArrayList<>();
+
+    @Option(names = "--app", paramLabel = "APP", description = "The application of these guards (default: all).")
+    @Nullable String application;
+
     @Override
     public Integer call() {
         ApiClient client = context.client();
         ApiPath path = ApiPath.environment(environment);
         ApiPath settings = path.resolve("settings");
-        ConditionalUpdate.send(
-                client, settings, old -> ApiRequest.json("PUT", settings, ((ObjectNode) old).put("protect", !off)));
+        if (application != null && added.isEmpty() && removed.isEmpty())
+            throw new IllegalArgumentException(
+                    "--app: only guards have an application (expected: --guard or --remove-guard)");
+        JsonNode stored = ConditionalUpdate.send(
+                client, settings, old -> ApiRequest.json("PUT", settings, update((ObjectNode) old)));
+        if (!added.isEmpty() && !stored.has("guards"))
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "The guards were not stored, because the nodes must be upgraded first.");
         List<RuleList.Entry> rules = off ? List.of() : RuleReport.read(context, path);
         List<RuleList.Entry> applications = rules.stream()
                 .filter(each -> each.kind().equals(ProtectedWrites.RULE)
@@ -46,12 +76,46 @@ final class ProtectCommand extends BaseCommand {
                 .toList();
         ObjectNode result = CliJson.object().put("protect", !off);
         result.set("applications", CliJson.tree(applications));
-        context.answer(result, () -> off ? environment + " is not protected" : describe(applications));
+        List<RuleList.Entry> guards =
+                rules.stream().filter(each -> each.kind().equals("guard")).toList();
+        if (!guards.isEmpty()) result.set("guards", CliJson.tree(guards));
+        context.answer(
+                result,
+                () -> off ? environment + " is not protected" : describe(applications) + describeGuards(guards));
         if (context.json()) return 0;
         if (!off && rules.stream().noneMatch(each -> each.kind().equals("channel")))
             context.terminal()
                     .say("Nobody hears of an automatic undo yet. To add a channel, see: attune notify set --help");
         return 0;
+    }
+
+    /** A new guard replaces one with its name and application. */
+    private ObjectNode update(ObjectNode settings) {
+        settings.put("protect", !off);
+        if (added.isEmpty() && removed.isEmpty()) return settings;
+        List<GuardSetting> guards = new ArrayList<>(ApiValues.orEmpty(
+                CliJson.read(settings, EnvironmentSettingsResponse.class).guards()));
+        for (String name : removed)
+            if (!guards.removeIf(each -> hasName(each, name)))
+                throw new IllegalArgumentException("--remove-guard: " + name
+                        + " is not set (expected: a name from attune environment rules, with its --app)");
+        for (String text : added) {
+            GuardSetting next = GuardOption.parseForProtection(text, application);
+            guards.removeIf(each -> hasName(each, next.name()));
+            guards.add(next);
+        }
+        return settings.set("guards", CliJson.tree(guards));
+    }
+
+    private boolean hasName(GuardSetting guard, @Nullable String name) {
+        return Objects.equals(guard.name(), name) && Objects.equals(guard.application(), application);
+    }
+
+    private String describeGuards(List<RuleList.Entry> guards) {
+        Table table = Table.of("APPLICATION", "GUARD", "COVERS");
+        for (RuleList.Entry each : guards)
+            table.row(each.application().isEmpty() ? "*" : each.application(), each.name(), each.coverage());
+        return guards.isEmpty() ? "" : "\n" + context.show(table);
     }
 
     private String describe(List<RuleList.Entry> applications) {

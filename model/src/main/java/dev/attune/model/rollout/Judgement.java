@@ -13,6 +13,8 @@ public enum Judgement {
     WAITING,
     /** There is harm that may have another cause, so the stage waits for a recovery. */
     HELD,
+    /** Requests vanish only on the canaries. They may hang, or go elsewhere, so the stage waits too. It is stored as {@link #HELD}. */
+    VANISHING,
     /** More data cannot decide, so the stage does not wait for its deadline. */
     DOUBTFUL,
     /** The canary has no work, and another instance has. */

@@ -9,7 +9,6 @@ import dev.attune.health.compare.Thresholds;
 import dev.attune.health.guards.CanaryCondition;
 import dev.attune.health.guards.OtherWorkGuard;
 import dev.attune.health.guards.StageReview;
-import dev.attune.health.guards.StageReview.Concern;
 import dev.attune.health.verdict.GuardVerdict;
 import dev.attune.health.verdict.Verdict;
 import dev.attune.health.work.Period;
@@ -17,6 +16,7 @@ import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.WorkKind;
+import dev.attune.model.rollout.Judgement;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -118,8 +118,8 @@ public final class CanaryRule {
     Optional<String> findFailedGuard() {
         return Optional.of(reason())
                 .filter(_ -> review.stage().verdict().rollsBack()
-                        || review.concern() == Concern.DOUBTFUL
-                        || (review.concern() == Concern.VANISHING && isStuck(sumRecent())));
+                        || review.concern() == Judgement.DOUBTFUL
+                        || (review.concern() == Judgement.VANISHING && isStuck(sumRecent())));
     }
 
     Failure toFailure(String reason) {
@@ -166,7 +166,7 @@ public final class CanaryRule {
 
     boolean hasDoubt() {
         // A guard has a chart if a route or the whole fleet looks worse.
-        return review.concern() != Concern.NONE
+        return review.concern() != Judgement.WAITING
                 || !review.charts().isEmpty()
                 || findGross(canaries, all).isPresent()
                 || isEarlierFailureOpen()
@@ -198,7 +198,7 @@ public final class CanaryRule {
     Optional<String> findLastingHarm() {
         return findOnCanaries()
                 .map(Harm::describe)
-                .or(() -> Optional.of(reason()).filter(_ -> review.concern() == Concern.VANISHING))
+                .or(() -> Optional.of(reason()).filter(_ -> review.concern() == Judgement.VANISHING))
                 .or(() -> new HarmRule(reference, steps)
                         .find(log.errors())
                         .map(Found::harm)

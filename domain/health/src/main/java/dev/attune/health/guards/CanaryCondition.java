@@ -1,12 +1,12 @@
 package dev.attune.health.guards;
 
-import dev.attune.health.guards.StageReview.Concern;
 import dev.attune.health.verdict.StageVerdict;
 import dev.attune.health.verdict.Verdict;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.WorkProgress;
+import dev.attune.model.rollout.Judgement;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -87,14 +87,14 @@ public record CanaryCondition(
         String reason = "readiness: "
                 + (unready.size() == 1 ? unready.get(0) + " is" : unready.size() + " canaries are") + " not ready";
         if (isLasting && !isShared)
-            return new StageReview(stage.atLeast(Verdict.FAST_FAIL, reason), Concern.NONE, review.charts());
-        if (stage.verdict().compareTo(Verdict.INCONCLUSIVE) > 0 || review.concern() != Concern.NONE) return review;
+            return new StageReview(stage.atLeast(Verdict.FAST_FAIL, reason), Judgement.WAITING, review.charts());
+        if (stage.verdict().compareTo(Verdict.INCONCLUSIVE) > 0 || review.concern() != Judgement.WAITING) return review;
         return new StageReview(
                 new StageVerdict(
                         Verdict.INCONCLUSIVE,
                         reason + (isShared ? ", like most other instances" : ", but this is not certain yet"),
                         stage.tiles()),
-                isShared && isLasting ? Concern.HELD : Concern.NONE,
+                isShared && isLasting ? Judgement.HELD : Judgement.WAITING,
                 review.charts());
     }
 }

@@ -6,7 +6,6 @@ import dev.attune.health.compare.Harm;
 import dev.attune.health.compare.Observed;
 import dev.attune.health.compare.Proof;
 import dev.attune.health.compare.Thresholds;
-import dev.attune.health.guards.StageReview.Concern;
 import dev.attune.health.verdict.Guard;
 import dev.attune.health.verdict.GuardVerdict;
 import dev.attune.health.verdict.StageVerdict;
@@ -15,6 +14,7 @@ import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.Slowdown;
 import dev.attune.health.work.Symptom;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.signals.series.SentMetrics;
 import java.util.Comparator;
 import java.util.List;
@@ -55,7 +55,7 @@ final class DefaultGuards {
     private final int stallSteps;
     private final Optional<OutageRepair> repair;
 
-    private record Objection(Found found, Verdict verdict, Concern concern, String reason) {}
+    private record Objection(Found found, Verdict verdict, Judgement concern, String reason) {}
 
     /** @param isIdle whether requests that the canaries lack have just not arrived */
     DefaultGuards(StageGroups groups, HttpMetrics found, SentMetrics sent, boolean isIdle) {
@@ -239,7 +239,7 @@ final class DefaultGuards {
     private Objection allowForRefusedReports(Objection objection) {
         return objection.found.harm().symptom() == Symptom.SILENT
                         && mayLackReports(objection.found.stepsSinceOnset() + 1)
-                ? new Objection(objection.found, Verdict.INCONCLUSIVE, Concern.NONE, StallDetector.REPORTS_REFUSED)
+                ? new Objection(objection.found, Verdict.INCONCLUSIVE, Judgement.WAITING, StallDetector.REPORTS_REFUSED)
                 : objection;
     }
 
@@ -272,11 +272,12 @@ final class DefaultGuards {
                 .findFirst()
                 .map(proven -> switch (proven.harm().symptom()) {
                     case REDIRECTS ->
-                        new Objection(proven, Verdict.INCONCLUSIVE, Concern.DOUBTFUL, words.apply(proven));
-                    case SILENT -> new Objection(proven, Verdict.INCONCLUSIVE, Concern.VANISHING, words.apply(proven));
-                    default -> new Objection(proven, Verdict.REGRESSION, Concern.NONE, words.apply(proven));
+                        new Objection(proven, Verdict.INCONCLUSIVE, Judgement.DOUBTFUL, words.apply(proven));
+                    case SILENT ->
+                        new Objection(proven, Verdict.INCONCLUSIVE, Judgement.VANISHING, words.apply(proven));
+                    default -> new Objection(proven, Verdict.REGRESSION, Judgement.WAITING, words.apply(proven));
                 })
-                .orElse(new Objection(first, Verdict.INCONCLUSIVE, Concern.NONE, words.apply(first) + UNCERTAIN)));
+                .orElse(new Objection(first, Verdict.INCONCLUSIVE, Judgement.WAITING, words.apply(first) + UNCERTAIN)));
     }
 
     /** Finds that more than the canaries are far worse than before the rollout. */
@@ -307,9 +308,9 @@ final class DefaultGuards {
         return find.apply(Proof.SUSPECTED)
                 .map(first -> find.apply(Proof.CERTAIN)
                         .map(certain ->
-                                new Objection(certain, Verdict.INCONCLUSIVE, Concern.HELD, words.apply(certain)))
+                                new Objection(certain, Verdict.INCONCLUSIVE, Judgement.HELD, words.apply(certain)))
                         .orElse(new Objection(
-                                first, Verdict.INCONCLUSIVE, Concern.NONE, words.apply(first) + UNCERTAIN)));
+                                first, Verdict.INCONCLUSIVE, Judgement.WAITING, words.apply(first) + UNCERTAIN)));
     }
 
     private static List<Period> merge(List<Period> first, List<Period> second) {

@@ -7,7 +7,6 @@ import dev.attune.health.compare.Harm;
 import dev.attune.health.compare.Observed;
 import dev.attune.health.compare.Proof;
 import dev.attune.health.compare.Thresholds;
-import dev.attune.health.guards.StageReview.Concern;
 import dev.attune.health.verdict.GuardVerdict;
 import dev.attune.health.verdict.StageVerdict;
 import dev.attune.health.verdict.Verdict;
@@ -17,6 +16,7 @@ import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.Work;
 import dev.attune.health.work.WorkKind;
+import dev.attune.model.rollout.Judgement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -162,13 +162,13 @@ public record OtherWorkGuard(List<Result> results, Optional<Harm> sharedHarm, bo
         Optional<Harm> shared = sharedHarm.filter(each -> isEnforced(each.symptom(), guards));
         if (shared.isPresent()
                 && stage.verdict().compareTo(Verdict.INCONCLUSIVE) <= 0
-                && review.concern() == Concern.NONE)
+                && review.concern() == Judgement.WAITING)
             return new StageReview(
                     raise(
                             stage,
                             Verdict.INCONCLUSIVE,
                             "on all instances together, " + shared.get().describe()),
-                    Concern.HELD,
+                    Judgement.HELD,
                     review.charts());
         if (replacesRequests
                 && isEnforced(Symptom.SILENT, guards)

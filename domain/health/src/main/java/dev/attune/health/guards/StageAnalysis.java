@@ -7,6 +7,7 @@ import dev.attune.health.verdict.StageEvaluator;
 import dev.attune.health.verdict.StageEvidence;
 import dev.attune.health.verdict.StageVerdict;
 import dev.attune.health.verdict.Verdict;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.signals.expression.Facts;
 import dev.attune.signals.series.ComparisonSide;
 import dev.attune.signals.series.ConnectedInstances;
@@ -120,7 +121,7 @@ public record StageAnalysis(
                         isCritical(guard) && stage.changedBeside().isEmpty());
         StageVerdict verdict = review.stage();
         // No other reason to wait is as lasting.
-        if (lacksSeries && verdict.verdict() == Verdict.INCONCLUSIVE && review.concern() == StageReview.Concern.NONE)
+        if (lacksSeries && verdict.verdict() == Verdict.INCONCLUSIVE && review.concern() == Judgement.WAITING)
             verdict = new StageVerdict(Verdict.OK, "", verdict.tiles());
         for (Map.Entry<GuardSpec, GuardVerdict> each : unjudged.entrySet())
             verdict = verdict.with(each.getValue(), isCritical(each.getKey()));

@@ -3,6 +3,7 @@ package dev.attune.health.guards;
 import dev.attune.health.guards.GuardSampler.GroupValues;
 import dev.attune.health.verdict.GuardVerdict;
 import dev.attune.health.verdict.StageVerdict;
+import dev.attune.model.rollout.Judgement;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -11,19 +12,10 @@ import java.util.TreeMap;
 /**
  * The verdict on a stage after the comparison of its routes and its fleet.
  *
+ * @param concern why a stage that neither passes nor fails needs a person; {@code WAITING} if it does not
  * @param charts what decided, by the name of each guard that this comparison has overruled
  */
-public record StageReview(StageVerdict stage, Concern concern, Map<String, Chart> charts) {
-    /** Whether a stage that neither passes nor fails needs a person, in ascending order of severity. */
-    public enum Concern {
-        NONE,
-        /** There is harm, but the release may not be its cause. The stage waits for a recovery. */
-        HELD,
-        /** Requests vanish only on the canaries. They may hang, or go elsewhere, so the stage waits too. */
-        VANISHING,
-        /** The release has an effect that may be intended. The rollout pauses. */
-        DOUBTFUL
-    }
+public record StageReview(StageVerdict stage, Judgement concern, Map<String, Chart> charts) {
 
     /** The mean duration of a route in seconds, or else its successes per second and instance. */
     public record Chart(String route, boolean isDuration, List<GroupValues> points) {}
@@ -34,7 +26,7 @@ public record StageReview(StageVerdict stage, Concern concern, Map<String, Chart
 
     /** Returns a verdict to which the comparison adds nothing. */
     public static StageReview of(StageVerdict stage) {
-        return new StageReview(stage, Concern.NONE, Map.of());
+        return new StageReview(stage, Judgement.WAITING, Map.of());
     }
 
     /** Returns this review with another verdict. */
@@ -43,7 +35,7 @@ public record StageReview(StageVerdict stage, Concern concern, Map<String, Chart
     }
 
     /** Replaces the result of a guard by a worse one. */
-    StageReview overrule(GuardVerdict tile, Concern other, Chart chart, boolean isEnforced) {
+    StageReview overrule(GuardVerdict tile, Judgement other, Chart chart, boolean isEnforced) {
         List<GuardVerdict> tiles = stage.tiles().stream()
                 .map(each -> each.guard().equals(tile.guard()) ? tile.withEvidence(each.evidence()) : each)
                 .toList();

@@ -3,8 +3,8 @@ package dev.attune.health.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.health.guards.StageReview;
-import dev.attune.health.guards.StageReview.Concern;
 import dev.attune.health.verdict.Verdict;
+import dev.attune.model.rollout.Judgement;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +44,7 @@ class RequestTotalsTest {
                     if (servesLoginPage) x.add("GET /login", 200, load, 0.003);
                 }));
 
-        assertThat(review.concern()).isEqualTo(Concern.DOUBTFUL);
+        assertThat(review.concern()).isEqualTo(Judgement.DOUBTFUL);
         assertThat(review.stage().reason()).contains(" requests were redirected");
     }
 

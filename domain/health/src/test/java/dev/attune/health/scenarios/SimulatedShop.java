@@ -18,6 +18,7 @@ import dev.attune.health.work.Conventions;
 import dev.attune.health.work.Reference;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.TrafficRecorder;
+import dev.attune.model.rollout.Judgement;
 import dev.attune.model.signal.Measurement;
 import dev.attune.signals.series.ComparisonSide;
 import dev.attune.signals.series.ConnectedInstances;
@@ -173,7 +174,7 @@ final class SimulatedShop {
             StageReview review =
                     analyze().review(StageEvaluator.DEFAULT, guards, stage, Map.of(), before, readCondition());
             if (review.stage().verdict() != Verdict.INCONCLUSIVE
-                    || review.concern() == StageReview.Concern.DOUBTFUL
+                    || review.concern() == Judgement.DOUBTFUL
                     || now >= seconds) return review;
         }
     }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.health.guards.GuardSpec;
 import dev.attune.health.guards.StageReview;
-import dev.attune.health.guards.StageReview.Concern;
 import dev.attune.health.verdict.Guard;
 import dev.attune.health.verdict.Verdict;
+import dev.attune.model.rollout.Judgement;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -113,7 +113,7 @@ class StageReviewTest {
         StageReview review = release(x -> x.redirectToLogin(PAY)).runUntil(180);
 
         assertThat(review.stage().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-        assertThat(review.concern()).isEqualTo(Concern.DOUBTFUL);
+        assertThat(review.concern()).isEqualTo(Judgement.DOUBTFUL);
         assertThat(review.stage().reason()).contains("POST /orders were redirected");
     }
 
@@ -121,7 +121,7 @@ class StageReviewTest {
     void slowFleet_holdsTheStageAtOnce_untilItRecovers() {
         SimulatedShop shop = open(x -> x.when(x.time > 0 && x.time < 400, () -> x.slow("", 14)));
 
-        assertThat(shop.runUntil(30).concern()).isEqualTo(Concern.HELD);
+        assertThat(shop.runUntil(30).concern()).isEqualTo(Judgement.HELD);
         assertThat(shop.runUntil(400).stage().reason())
                 .startsWith("latency: the fleet is far worse than before the rollout");
         assertThat(shop.runUntil(600).stage().verdict()).isEqualTo(Verdict.OK);
@@ -133,7 +133,7 @@ class StageReviewTest {
                 new RouteScenario("", 3, x -> {}), new SimulatedShop.Size(3, 30, 150), new SplittableRandom(1));
 
         for (int seconds = 10; seconds < 180; seconds += 10)
-            assertThat(shop.runUntil(seconds).concern()).isEqualTo(Concern.NONE);
+            assertThat(shop.runUntil(seconds).concern()).isEqualTo(Judgement.WAITING);
         assertThat(shop.runUntil(300).stage().verdict()).isEqualTo(Verdict.OK);
     }
 

@@ -24,7 +24,7 @@ public record VerdictRecord(long step, Judgement judgement, double score, String
     static VerdictRecord read(long step, String result, double score, String reason) {
         Judgement judgement = Stream.of(Judgement.values())
                 .filter(each -> toResult(each).equals(result) && reason.startsWith(describe(each, "")))
-                .reduce((one, other) -> describe(one, "").isEmpty() ? other : one)
+                .reduce((one, other) -> describe(other, "").isEmpty() ? one : other)
                 .orElseThrow();
         return new VerdictRecord(
                 step, judgement, score, reason.substring(describe(judgement, "").length()));
@@ -40,7 +40,8 @@ public record VerdictRecord(long step, Judgement judgement, double score, String
             case WAITING, WELL, IDLE, UNTESTED -> "UNDECIDED";
             case PASSED, NOT_JUDGED -> "PASSED";
             case FAILED, DOUBT -> "FAILED";
-            case HELD, DOUBTFUL -> judgement.name();
+            case HELD, VANISHING -> "HELD";
+            case DOUBTFUL -> "DOUBTFUL";
         };
     }
 
@@ -57,7 +58,7 @@ public record VerdictRecord(long step, Judgement judgement, double score, String
             case IDLE -> "another canary is needed: " + detail;
             case WELL -> "the instances are well" + detail;
             case UNTESTED -> "no test is possible: " + detail;
-            case PASSED, WAITING, HELD, DOUBTFUL, FAILED -> detail;
+            case PASSED, WAITING, HELD, VANISHING, DOUBTFUL, FAILED -> detail;
         };
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.model.Bytes;
 import dev.attune.model.rollout.Judgement;
+import dev.attune.model.wire.Encoder;
 import dev.attune.model.wire.MalformedException;
 import dev.attune.rollout.Samples;
 import dev.attune.rollout.plan.FileMove;
@@ -18,6 +19,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("What is stored of a rollout is read back as it was written, and nothing else is read")
 final class RolloutRecordCodecTest {
@@ -127,5 +130,26 @@ final class RolloutRecordCodecTest {
         boolean staged = phase == Phase.STAGE;
         Position at = new Position(phase, 5, staged ? 1 : -1, staged ? Long.MAX_VALUE : -1);
         return new RolloutRecord(12, plan, at, staged, "why", 50, new RolloutTimestamps(1, 2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PASSED, 1, x", "NOT_JUDGED, 1, the canary could not judge x", "WELL, 0, the instances are wellx",
+                "WAITING, 0, x",
+        "HELD, 3, x", "DOUBTFUL, 4, x", "IDLE, 0, another canary is needed: x", "UNTESTED, 0, no test is possible: x",
+        "DOUBT, 2, it was stopped x", "FAILED, 2, x"
+    })
+    void judgement_isStoredAsTheLastReleaseReadsIt(Judgement judgement, int number, String reason) {
+        Bytes stored = new Encoder(32)
+                .byteValue(1)
+                .varint(3)
+                .varint(number)
+                .fixed64(0)
+                .text(reason)
+                .toBytes();
+        VerdictRecord verdict = new VerdictRecord(3, judgement, 0, "x");
+
+        assertThat(RolloutRecordCodec.encode(verdict)).isEqualTo(stored);
+        assertThat(RolloutRecordCodec.decodeVerdict(stored)).isEqualTo(verdict);
     }
 }

@@ -222,7 +222,7 @@ final class ProtectedStage {
             case PASSED -> "no guard found a problem";
             case NOT_JUDGED -> describeGaps(decisions);
             case WELL -> rollout.describeFleet();
-            case WAITING, HELD, DOUBTFUL -> decision.reason();
+            case WAITING, HELD, VANISHING, DOUBTFUL -> decision.reason();
             case IDLE -> canary + " " + decision.reason();
             case UNTESTED -> {
                 String why = record.isWithdrawn()

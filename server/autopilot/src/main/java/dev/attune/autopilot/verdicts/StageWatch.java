@@ -16,7 +16,6 @@ import dev.attune.health.guards.GuardSpec;
 import dev.attune.health.guards.StageAnalysis;
 import dev.attune.health.guards.StageReadings.Change;
 import dev.attune.health.guards.StageReview;
-import dev.attune.health.guards.StageReview.Concern;
 import dev.attune.health.verdict.GuardVerdict;
 import dev.attune.health.verdict.StageEvaluator;
 import dev.attune.health.verdict.StageEvidence;
@@ -209,11 +208,9 @@ final class StageWatch {
                 ? worst.verdict().name().toLowerCase(Locale.ROOT) + ": " + mentionProbes(worst.reason())
                 : worst.reason();
         VerdictRecord measured = new VerdictRecord(record.step(), judgement, score(worst), reason);
-        VerdictRecord verdict = switch (judgement == Judgement.WAITING ? review.concern() : Concern.NONE) {
-            case NONE -> measured;
-            case HELD, VANISHING -> new VerdictRecord(record.step(), Judgement.HELD, score(worst), worst.reason());
-            case DOUBTFUL -> new VerdictRecord(record.step(), Judgement.DOUBTFUL, score(worst), worst.reason());
-        };
+        VerdictRecord verdict = judgement == Judgement.WAITING && review.concern() != Judgement.WAITING
+                ? new VerdictRecord(record.step(), review.concern(), score(worst), worst.reason())
+                : measured;
         return new Finding(verdict, evidence(measured, shown, nowMillis));
     }
 
@@ -226,7 +223,7 @@ final class StageWatch {
                             .atLeast(
                                     Verdict.INCONCLUSIVE,
                                     "the stage was waiting for a recovery, and the new leader lacks the metrics to recognize one"),
-                    Concern.DOUBTFUL,
+                    Judgement.DOUBTFUL,
                     review.charts());
         warnings.add(WarningCode.NOT_CHECKED.with("No requests of " + scope
                 + " are known from before the rollout, so harm to both groups would go unnoticed."));

@@ -97,9 +97,9 @@ final class BothJudgesTest {
             differ(CALLERS_MOVE.name(), Finding.NOT_JUDGED, Finding.CLEAR, "an idle canary proves nothing"),
             differ(
                     "streams that clients abandon, and a falling load",
+                    Finding.CLEAR,
                     Finding.NOT_JUDGED,
-                    Finding.NOT_JUDGED,
-                    "few requests succeed"),
+                    "only the other instances show that few successes are normal now"),
             differ("an unrelated slowdown ends", Finding.CLEAR, Finding.HARM, OUTAGE),
             differ("an unrelated outage ends", Finding.CLEAR, Finding.HARM, OUTAGE),
             differ("an outage of the login ends", Finding.CLEAR, Finding.HARM, OUTAGE));

@@ -123,6 +123,12 @@ public record Thresholds(Proof proof, List<Line> lines, boolean isSure, boolean 
     /** Harm that is plain within seconds, and unlikely to be chance although the reference fails too. */
     public static final Thresholds SUDDEN = GROSS.with(Proof.SUSPECTED);
 
+    /** An application is worse than just before a tuning step. It is busy, so a smaller slowdown builds a backlog, and an undo costs little. */
+    public static final Thresholds TUNING = SUDDEN
+            .change(each -> each.detector instanceof SlownessDetector(_, double seconds)
+                    ? new Line(each.scope, new SlownessDetector(1.5, seconds), each.steps, each.work)
+                    : each);
+
     /** The canaries have more failures than the other instances, in too little work for any other row. */
     public static final Thresholds FEW =
             row(Proof.EXACT, new Line(NOT_RETRIED, new ShareDetector(FAILS, 0.01, ANY, 2), 0, 0));

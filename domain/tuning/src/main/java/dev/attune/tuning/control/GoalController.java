@@ -108,6 +108,8 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
             return new Choice(Choice.Kind.RESTORE, range.clamp(current), "the value is outside of its bounds");
         if (model.stopAtHome(current) != current)
             return new Choice(Choice.Kind.RESTORE, home(seen), "the value is on the wrong side of the declared value");
+        Optional<Choice> harmful = undoHarmful(model, state, seen);
+        if (harmful.isPresent()) return harmful.get();
         boolean measuring = seen.nowMillis() - state.changedMillis < timing.settleMillis || model.needsMoreData();
         OperatingPoint from = state.baseline;
         if (from != null
@@ -190,15 +192,29 @@ public record GoalController(Goal goal, @Nullable Model prior, ValueRange range,
         return model.predict(state.baseline == null ? seen.point() : state.baseline, to);
     }
 
-    /** Runs a tick without data. It only notes a new value of the key, and undoes a step that cannot be checked. */
+    /** Runs a tick without data. It only notes a new value of the key, and undoes a step that does harm or cannot be checked. */
     public GoalStep stepWithoutData(Bytes stored, GoalObservation seen) {
         GoalState state = GoalState.decode(stored);
         state.observe(seen);
-        Optional<Choice> undo = undoUnchecked(new GoalModel(this, GoalState.decode(stored), seen), state, seen);
+        GoalModel model = new GoalModel(this, GoalState.decode(stored), seen);
+        Optional<Choice> undo = undoHarmful(model, state, seen).or(() -> undoUnchecked(model, state, seen));
         Proposal proposal = undo.map(
                         each -> new Proposal(Setting.of(each.value), true, true, each.reason, new TreeMap<>()))
                 .orElseGet(() -> Proposal.none(Setting.of(seen.current()), "not evaluated"));
         return new GoalStep(proposal, state.baseline == null ? stored : state.encode(), true, "", to -> Double.NaN);
+    }
+
+    /** Ends a step that added capacity and has not proved itself yet. The danger to a hard goal may itself be what harms the application. */
+    private Optional<Choice> undoHarmful(GoalModel model, GoalState state, GoalObservation seen) {
+        // A rising load makes an application worse too, so the step must also have failed to bring its gain.
+        boolean isToBlame = state.previous < seen.current() && seen.harmedGain() < seen.current() / state.previous;
+        if (!isToBlame || goal.isHard()) return Optional.empty();
+        ValueResult unproven = state.relief.unproven;
+        OperatingPoint from = state.baseline == null && unproven != null ? unproven.point() : state.baseline;
+        if (from == null || !isRelief(model, from, seen)) return Optional.empty();
+        state.workElasticity = 0;
+        state.undoSteps(new ValueResult(from, 0, false), seen.nowMillis());
+        return Optional.of(new Choice(Choice.Kind.UNDO, from.value(), GoalStep.HARMFUL));
     }
 
     /** Requests that hang are not measured, so a step that added capacity is undone if it cannot be checked in twice the usual time. */

@@ -300,8 +300,12 @@ final class GoalModel {
     }
 
     private boolean completesMore(OperatingPoint one, OperatingPoint other) {
+
         double step = Math.abs(curve(other.value(), other.metric()).keyChange(other.value(), one.value()));
-        return workChange(other, one) > Math.max(detectable(state.work.noise()), WORK_SHARE_MIN * step);
+        // If the work has slowed down as much as the pool has grown, a small gain only shows a dip in the earlier load.
+        double share =
+                state.durations.measureLoss(other.value(), one.value()) > 1 - WORK_SHARE_MIN ? 1 : WORK_SHARE_MIN;
+        return workChange(other, one) > Math.max(detectable(state.work.noise()), share * step);
     }
 
     /** Returns whether the throughput has fallen since a measurement. Half the evidence of a gain suffices, as an undo is the safe side. */
@@ -313,6 +317,11 @@ final class GoalModel {
         // A larger pool whose work is as fast as before can complete more, so there it is the load that has fallen.
         return workChange(other, one) < -detectable(state.work.noise() / 2)
                 && !state.durations.keepsPace(other.value(), one.value());
+    }
+
+    /** Returns whether a pool runs more tasks at once, and each about as fast. That shows a gain which is lost in the throughput's noise. */
+    boolean worksMoreAtOnceThan(OperatingPoint lower) {
+        return here.usage() > lower.usage() && state.durations.keepsPace(lower.value(), here.value());
     }
 
     /** Returns whether the work itself is known to take longer than it did at a lower value. */

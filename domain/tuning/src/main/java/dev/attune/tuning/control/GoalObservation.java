@@ -9,10 +9,12 @@ package dev.attune.tuning.control;
  * @param metricBefore the metric two ticks ago
  * @param throughput completed work per second and instance
  * @param workSeconds how long one piece of work takes, without its wait for the pool
+ * @param overload the factor by which a pool is too small for its load and its backlog
  * @param usage the quantity that the key limits
  * @param ceiling the highest value that the total over all instances allows; positive infinity without a total
  * @param binding false if the policy's {@code binding} condition says that a higher value cannot help
  * @param hasOutliers whether the metric leaves out instances that miss the goal
+ * @param harmedGain the highest factor by which the successes may have risen since the key last changed, if the application has got worse
  */
 public record GoalObservation(
         long nowMillis,
@@ -23,10 +25,12 @@ public record GoalObservation(
         double metricBefore,
         double throughput,
         double workSeconds,
+        double overload,
         double usage,
         double ceiling,
         boolean binding,
-        boolean hasOutliers) {
+        boolean hasOutliers,
+        double harmedGain) {
     GoalObservation withThroughput(double average) {
         return new GoalObservation(
                 nowMillis,
@@ -37,10 +41,12 @@ public record GoalObservation(
                 metricBefore,
                 average,
                 workSeconds,
+                overload,
                 usage,
                 ceiling,
                 binding,
-                hasOutliers);
+                hasOutliers,
+                harmedGain);
     }
 
     OperatingPoint point() {

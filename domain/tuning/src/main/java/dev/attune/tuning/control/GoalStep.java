@@ -54,6 +54,9 @@ public record GoalStep(Proposal proposal, Bytes state, boolean restores, String 
     /** Why a pool does not grow while its throughput is zero. */
     public static final String NO_WORK = "no work completes";
 
+    /** Why a step is undone without a wait for its measurement. */
+    public static final String HARMFUL = "the application has got worse since the last step";
+
     /** The evidence that is 1 if the proposal undoes moves that did not help. */
     public static final String UNDOES = "undoes";
 

@@ -68,6 +68,10 @@ final class ReliefPlanner {
         if (mayBeNoise()) return Choice.stay("the goal has been missed only briefly");
         if (goal.distance(seen.metric()) < RECOVERING * goal.distance(seen.metricBefore()))
             return Choice.stay("the metric is recovering");
+        if (needsLargerStep()) {
+            state.workElasticity = 1;
+            relief.stopWaiting();
+        }
         ValueResult waiting = relief.waiting;
         if (waiting != null && mayRetry(waiting)) {
             if (model.hasChangedSince(waiting)) state.workElasticity = 1;
@@ -134,6 +138,14 @@ final class ReliefPlanner {
         relief.left = here;
     }
 
+    /** The gain of a small step can be lost in the noise. If the backlog then grows without it, there is nothing left to protect. */
+    private boolean needsLargerStep() {
+        return relief.failures == 1
+                && relief.useless <= FACTOR_MEDIUM * current
+                && seen.overload() >= FACTOR_MAX
+                && here.growing();
+    }
+
     /** A brief miss does not show what a pool can carry. After an undo, it first works off what the step left, unless it has got faster. */
     private boolean mayRetry(ValueResult waiting) {
         if (!model.isCapacity()) return true;
@@ -161,7 +173,15 @@ final class ReliefPlanner {
 
     private double chooseValue() {
         if (isBeyond(home, current)) return home;
-        return Double.isNaN(relief.useless) ? move(chooseFactor()) : current;
+        return Double.isNaN(relief.useless) ? move(Math.min(chooseFactor(), limitFactor())) : current;
+    }
+
+    /** A pool that almost keeps up has little to gain from a large step, and all its good responses to lose. */
+    private double limitFactor() {
+        if (Double.isNaN(seen.overload())) return FACTOR_MAX;
+        // If the last step cost no speed and is already used up, the load is rising.
+        boolean rises = state.durations.keepsPace(state.previous, current);
+        return Math.max(FACTOR_MIN, rises ? seen.overload() * seen.overload() : seen.overload());
     }
 
     /** Returns the factor by which the model expects to meet the goal. */
@@ -184,7 +204,8 @@ final class ReliefPlanner {
     /** The system may have got worse since the first of several steps, so the last one is also checked separately. */
     private void checkStep(ValueResult start, OperatingPoint before) {
         boolean helped = model.isBetter(here, start)
-                || model.isBetter(here, new ValueResult(before, start.drift(), start.growing()));
+                || model.isBetter(here, new ValueResult(before, start.drift(), start.growing()))
+                || model.worksMoreAtOnceThan(before);
         if (helped) {
             keepStep(start);
             return;

@@ -25,19 +25,19 @@ final class WorkDurations {
 
     /** Returns whether the work is known to be slower at the larger size, by enough to cost half of the step. */
     boolean slowsDown(double smaller, double larger) {
-        return measureSlowdown(smaller, larger) > 1;
+        return measureLoss(smaller, larger) > 0.5;
     }
 
     /** Returns whether the work is known not to be that much slower at the larger size. */
     boolean keepsPace(double smaller, double larger) {
-        return measureSlowdown(smaller, larger) <= 1;
+        return measureLoss(smaller, larger) <= 0.5;
     }
 
-    private double measureSlowdown(double smaller, double larger) {
+    /** Returns the share of a step that slower work has cost; NaN if it is unknown. At 1, the larger size can complete no more. */
+    double measureLoss(double smaller, double larger) {
         if (larger <= smaller) return Double.NaN;
-        return seconds.getOrDefault(larger, Double.NaN)
-                / seconds.getOrDefault(smaller, Double.NaN)
-                / StrictMath.sqrt(larger / smaller);
+        return StrictMath.log(seconds.getOrDefault(larger, Double.NaN) / seconds.getOrDefault(smaller, Double.NaN))
+                / StrictMath.log(larger / smaller);
     }
 
     void write(Encoder out) {

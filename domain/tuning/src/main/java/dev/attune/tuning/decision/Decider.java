@@ -125,10 +125,12 @@ public record Decider(
                 tick.value(Tick.BEFORE),
                 tick.value(Tick.THROUGHPUT),
                 tick.value(Tick.WORK_SECONDS),
+                tick.value(Tick.OVERLOAD),
                 tick.value(GoalController.PROXY),
                 tick.ceiling(),
                 binding != GuardFacts.Binding.NO,
-                tick.signals().containsKey(Tick.OUTLIERS));
+                tick.signals().containsKey(Tick.OUTLIERS),
+                tick.value(Tick.HARM));
     }
 
     /** A step that stops the policy still makes its own change, which undoes the earlier ones. */

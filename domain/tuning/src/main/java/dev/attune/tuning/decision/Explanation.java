@@ -15,6 +15,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -80,7 +81,15 @@ public final class Explanation {
     }
 
     private static String because(Decision decision) {
-        return ", as " + decision.proposal().reason();
+        return ", as " + decision.proposal().reason()
+                + findHarm(decision).map(each -> " (" + each + ")").orElse("");
+    }
+
+    /** Returns the harm for which a decision undoes a step. */
+    private static Optional<String> findHarm(Decision decision) {
+        return Optional.ofNullable(decision.tick().signals().get(Tick.HARM))
+                .filter(_ -> decision.proposal().reason().equals(GoalStep.HARMFUL))
+                .map(harm -> harm.inputs().getFirst().question());
     }
 
     /** Returns the metric, the goal and the prediction; empty for other policies and without data. */
@@ -128,7 +137,10 @@ public final class Explanation {
     public static String describeCheckedMove(Decision decision) {
         Map<String, Double> evidence = decision.proposal().evidence();
         Double predicted = evidence.get(GoalStep.CHECKED_PREDICTION);
-        if (predicted == null) return "";
+        if (predicted == null)
+            return findHarm(decision)
+                    .map(each -> "After the step, " + each + ".")
+                    .orElse("");
         String unit = findUnit(findQuery(decision.tick()));
         return (isPredictable(evidence) ? "Predicted " + number(predicted) + unit + ", measured " : "Measured ")
                 + number(decision.tick().value("metric"))

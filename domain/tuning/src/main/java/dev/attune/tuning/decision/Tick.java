@@ -46,6 +46,15 @@ public record Tick(
     /** The signal with the seconds that one piece of a pool's work takes; absent if unknown. */
     public static final String WORK_SECONDS = "workSeconds";
 
+    /** The signal with the factor by which a pool is too small for its load and its backlog; absent if unknown. */
+    public static final String OVERLOAD = "overload";
+
+    /**
+     * The signal with the highest factor by which the successes of harmed work may have risen since the key last changed; absent without
+     * harm. Its input describes the harm.
+     */
+    public static final String HARM = "harm";
+
     /** The signal with the free places in the bounded queue that would overflow first; absent if no such queue is known. */
     public static final String QUEUE_FREE = "queueFree";
 

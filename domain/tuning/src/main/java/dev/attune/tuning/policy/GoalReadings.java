@@ -8,6 +8,7 @@ import dev.attune.signals.series.Selector;
 import dev.attune.signals.series.SignalQuery;
 import dev.attune.signals.statistic.Moments;
 import dev.attune.tuning.control.Goal;
+import dev.attune.tuning.control.GoalController;
 import dev.attune.tuning.control.ValueRange;
 import dev.attune.tuning.decision.Tick;
 import java.util.ArrayList;
@@ -22,6 +23,9 @@ record GoalReadings(TuningPolicy policy, Method.ByGoal method, SignalQuery query
 
     /** An outlier is worse than the median of the other instances by this factor. */
     private static final double OUTLIER_FACTOR = 1.5;
+
+    /** A service fails when its work waits this many times as long as it runs. */
+    private static final double FAILING_WAIT = 7;
 
     /** Adds the inputs to the evaluated expressions. If there are outliers, it replaces the metric with that of the others. */
     void addTo(Map<String, Evaluation> signals) {
@@ -47,6 +51,43 @@ record GoalReadings(TuningPolicy policy, Method.ByGoal method, SignalQuery query
         if (Double.isFinite(throughput)) signals.put(Tick.THROUGHPUT, new Evaluation(throughput, "", List.of()));
         double seconds = measureWorkSeconds(usual, completed, throughput);
         if (Double.isFinite(seconds)) signals.put(Tick.WORK_SECONDS, new Evaluation(seconds, "", List.of()));
+        double overload = measureOverload(usual, signals, seconds);
+        if (Double.isFinite(overload)) signals.put(Tick.OVERLOAD, new Evaluation(overload, "", List.of()));
+    }
+
+    /** Returns the work that arrives and waits as a multiple of what the pool completes; NaN unless the metric is that of a known queue. */
+    private double measureOverload(SignalQuery usual, Map<String, Evaluation> signals, double workSeconds) {
+        List<Selector> selectors = method.metric().selectors();
+        if (selectors.size() != 1) return Double.NaN;
+        Selector queue = selectors.getFirst();
+        double waiting = read(signals, "metric");
+        if (queue.metric().startsWith("adapter_") && queue.metric().endsWith("_waiting"))
+            return 1 + measureGrowth(signals) + weighBacklog(waiting / read(signals, GoalController.PROXY));
+        if (!queue.metric().equals("hikaricp_connections_acquire_seconds")) return Double.NaN;
+        // This timer also counts the requests that time out.
+        double arrivals = usual.betweenReports()
+                        .rate(queue, method.metric().longestWindowMillis())
+                        .value()
+                / usual.instanceIds().size();
+        return arrivals / read(signals, Tick.THROUGHPUT) + weighBacklog(waiting / workSeconds);
+    }
+
+    /** Returns by what share more work has arrived at a queue than has left it. */
+    private double measureGrowth(Map<String, Evaluation> signals) {
+        double seconds = Tick.BEFORE_TICKS * policy.rhythm().tickMillis() / 1_000.0;
+        double growth =
+                (read(signals, "metric") - read(signals, Tick.BEFORE)) / seconds / read(signals, Tick.THROUGHPUT);
+        return growth > 0 ? growth : 0;
+    }
+
+    /** A busy pool has a short queue by chance, so that counts for little. */
+    private static double weighBacklog(double relativeWait) {
+        return StrictMath.pow(relativeWait / FAILING_WAIT, 2);
+    }
+
+    private static double read(Map<String, Evaluation> signals, String name) {
+        Evaluation found = signals.get(name);
+        return found == null ? Double.NaN : found.value();
     }
 
     /** The timers of the presets exclude the wait for the pool, which other timers may not. Little's law works for any pool. */

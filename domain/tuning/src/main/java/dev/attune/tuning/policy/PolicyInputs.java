@@ -3,6 +3,7 @@ package dev.attune.tuning.policy;
 import dev.attune.signals.expression.Evaluation;
 import dev.attune.signals.expression.Expression;
 import dev.attune.signals.expression.Facts;
+import dev.attune.signals.series.Reading;
 import dev.attune.signals.series.SignalQuery;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.control.ThresholdController;
@@ -72,6 +73,15 @@ public record PolicyInputs(SortedMap<String, Evaluation> signals, GuardFacts.Bin
     /** Returns these inputs with the declared value of the key, if that is a number. */
     public PolicyInputs withDeclared(Setting declared) {
         return with(Tick.DECLARED, declared);
+    }
+
+    /** Returns these inputs with the harm that has followed the last change of the key. */
+    public PolicyInputs withHarm(StepHarm found) {
+        TreeMap<String, Evaluation> all = new TreeMap<>(signals);
+        Evaluation.Input description =
+                new Evaluation.Input(found.harm().describe(), new Reading(found.gainMax(), 1, 1, ""));
+        all.put(Tick.HARM, new Evaluation(found.gainMax(), "", List.of(description)));
+        return new PolicyInputs(all, binding);
     }
 
     /** Returns these inputs with the value to return to, if one of them is missing. */

@@ -110,10 +110,12 @@ class GoalControllerTest {
                 Double.NaN,
                 Double.NaN,
                 Double.NaN,
+                Double.NaN,
                 proxy,
                 Double.POSITIVE_INFINITY,
                 true,
-                false);
+                false,
+                Double.NaN);
         return new GoalController(goal, new Model(gain), RANGE, timing, new KeyDirection(0, true, false, false))
                 .step(Bytes.EMPTY, seen)
                 .proposal();

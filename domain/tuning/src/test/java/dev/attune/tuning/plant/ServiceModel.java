@@ -56,6 +56,7 @@ public interface ServiceModel {
             double good = 0;
             double[] served = new double[IDS.size()];
             double[] waited = new double[IDS.size()];
+            double[] timeouts = new double[IDS.size()];
             double query = querySeconds;
             for (int second = from; second < from + STEP_SECONDS; second++) {
                 if (capacity.applyAsDouble(second) == 0) {
@@ -70,6 +71,7 @@ public interface ServiceModel {
                     queues[i] += noise.poisson(rate);
                     double done = Math.min(queues[i], size / query);
                     active[i] = done * query;
+                    timeouts[i] += Math.max(0, queues[i] - done - timeoutSeconds * rate);
                     queues[i] = Math.min(queues[i] - done, timeoutSeconds * rate);
                     double wait = Math.min(timeoutSeconds, query * queues[i] / size);
                     served[i] += done;
@@ -81,7 +83,7 @@ public interface ServiceModel {
                 String id = IDS.get(i);
                 boolean locked = served[i] == 0;
                 double wait = locked ? timeoutSeconds : 1e-4 + waited[i] / Math.max(1, served[i]);
-                double requests = locked ? load.applyAsDouble(from) * STEP_SECONDS : served[i];
+                double requests = locked ? load.applyAsDouble(from) * STEP_SECONDS : served[i] + timeouts[i];
                 report.time("hikaricp_connections_acquire_seconds", id, Map.of(), wait, requests);
                 report.time("hikaricp_connections_usage_seconds", id, Map.of(), query, noise.poisson(served[i]));
                 report.gauge("hikaricp_connections_active", id, active[i]);

@@ -71,18 +71,20 @@ class TrialStepTest {
 
     @Test
     void aStepThatEmptiesTheQueue_butCompletesLess_isUndone() {
-        assertUndoneAndPaused((second, size, report) ->
-                size == 4 ? reportExecutor(report, 6, size, 38.3) : reportExecutor(report, 0, size, 33.7));
+        assertUndoneAndPaused(
+                5,
+                (second, size, report) ->
+                        size == 4 ? reportExecutor(report, 6, size, 38.3) : reportExecutor(report, 0, size, 33.7));
     }
 
     @Test
     void aStepWithoutAnyMetrics_isUndone() {
-        assertUndoneAndPaused((second, size, report) -> size == 4 ? reportExecutor(report, 6, size, 40) : 0);
+        assertUndoneAndPaused(5, (second, size, report) -> size == 4 ? reportExecutor(report, 6, size, 40) : 0);
     }
 
     @Test
     void aStepWithoutAThroughput_isUndone() {
-        assertUndoneAndPaused((second, size, report) -> reportExecutor(report, second, size, size == 4 ? 40 : -1));
+        assertUndoneAndPaused(8, (second, size, report) -> reportExecutor(report, second, size, size == 4 ? 40 : -1));
     }
 
     @Test
@@ -91,7 +93,7 @@ class TrialStepTest {
                 ? reportExecutor(report, 0, 2, 20)
                 : reportExecutor(report, 20, size, size == 4 ? 40 : 32));
 
-        assertThat(changes.subList(0, 2)).extracting(Change::value).containsExactly(8.0, 4.0);
+        assertThat(changes.subList(0, 2)).extracting(Change::value).containsExactly(7.0, 4.0);
         assertThat(changes.get(1).second()).isBetween(600, 700);
     }
 
@@ -100,7 +102,7 @@ class TrialStepTest {
         List<Change> changes =
                 listChanges((second, size, report) -> reportExecutor(report, 20, size, second < 10 ? -1 : 5 * size));
 
-        assertThat(changes).extracting(Change::value).containsExactly(8.0, 16.0);
+        assertThat(changes).extracting(Change::value).containsExactly(7.0, 14.0, 16.0);
     }
 
     @Test
@@ -112,10 +114,20 @@ class TrialStepTest {
         assertThat(changes.get(4).second() - changes.get(3).second()).isGreaterThanOrEqualTo(PAUSE_SECONDS);
     }
 
-    private static void assertUndoneAndPaused(ServiceModel executor) {
+    @Test
+    void aSmallStepThatShowsNoGain_isFollowedByOneLargeStep_ifTheBacklogThenGrows() {
+        List<Change> changes =
+                listChanges((second, size, report) -> reportExecutor(report, Math.max(4, second - 70), size, 40));
+
+        assertThat(changes.subList(0, 4)).extracting(Change::value).containsExactly(5.0, 4.0, 8.0, 4.0);
+        assertThat(changes.get(2).second() - changes.get(1).second()).isLessThanOrEqualTo(60);
+        assertThat(changes.get(4).second() - changes.get(3).second()).isGreaterThanOrEqualTo(PAUSE_SECONDS);
+    }
+
+    private static void assertUndoneAndPaused(double tried, ServiceModel executor) {
         List<Change> changes = listChanges(executor);
 
-        assertThat(changes.subList(0, 2)).extracting(Change::value).containsExactly(8.0, 4.0);
+        assertThat(changes.subList(0, 2)).extracting(Change::value).containsExactly(tried, 4.0);
         assertThat(changes.get(1).second() - changes.get(0).second()).isLessThanOrEqualTo(100);
         assertThat(changes.get(2).second() - changes.get(1).second()).isGreaterThanOrEqualTo(PAUSE_SECONDS);
     }

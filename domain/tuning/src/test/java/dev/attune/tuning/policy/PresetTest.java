@@ -187,7 +187,7 @@ class PresetTest {
 
     @ParameterizedTest
     @CsvSource({"web-threads, adapter_tomcat_, requests_total", "executor, adapter_executor_, completed_total"})
-    void threads_growUntilNoTaskWaits(String preset, String prefix, String counter) {
+    void threads_growUntilAtMostTwoTasksWait(String preset, String prefix, String counter) {
         Loop loop = new Loop("preset: " + preset + ", envelope: [10, 200]", "10");
         loop.run(
                 60,
@@ -197,7 +197,7 @@ class PresetTest {
                     loop.gauge(prefix + "waiting", id, 35 - busy);
                     loop.count(prefix + counter, id, Map.of(), busy * 20);
                 }));
-        assertThat(loop.value.number()).as("%s", loop.changes).isBetween(35.0, 70.0);
+        assertThat(loop.value.number()).as("%s", loop.changes).isBetween(33.0, 70.0);
     }
 
     @Test

@@ -79,6 +79,17 @@ public final class SimulatedCompany {
                 else store.take(List.of(report), atMillis);
             }
         });
+        finishStep();
+    }
+
+    /** Ingests a report that arrives some time into the present step. */
+    public void report(SignalScope scope, String instance, List<Measurement> measurements, long offsetMillis) {
+        SignalOrigin origin = new SignalOrigin(scope, instance, new TreeMap<>(), "sdk");
+        store.take(List.of(new SignalBatch(origin, measurements, List.of())), nowMillis + offsetMillis);
+    }
+
+    /** Begins the next step. */
+    public void finishStep() {
         nowMillis += STEP_MILLIS;
         store.step(nowMillis);
     }

@@ -7,6 +7,7 @@ import dev.attune.autopilot.tuning.service.OverrideService;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.Membership;
+import dev.attune.health.work.TrafficLog;
 import dev.attune.services.publish.PublishService;
 import dev.attune.signals.series.ConnectedInstances;
 import dev.attune.signals.series.Sample;
@@ -75,6 +76,12 @@ final class SteppedPolicy implements PolicySignals {
     @Override
     public long sinceMillis() {
         return 0;
+    }
+
+    @Override
+    public <T> Optional<T> readTraffic(
+            String environment, String application, Function<TrafficLog, Optional<T>> reader) {
+        return Optional.empty();
     }
 
     @Override

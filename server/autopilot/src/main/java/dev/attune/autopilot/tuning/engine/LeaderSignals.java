@@ -1,10 +1,15 @@
 package dev.attune.autopilot.tuning.engine;
 
 import dev.attune.autopilot.signals.LeaderSignalStore;
+import dev.attune.autopilot.signals.LeaderTraffic;
 import dev.attune.autopilot.signals.SignalScope;
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.health.work.TrafficLog;
 import dev.attune.signals.series.Selector;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Gives policies access to the leader's metric store. */
 public final class LeaderSignals implements PolicySignals {
@@ -28,6 +33,12 @@ public final class LeaderSignals implements PolicySignals {
     @Override
     public long sinceMillis() {
         return signals.sinceMillis();
+    }
+
+    @Override
+    public <T> Optional<T> readTraffic(
+            String environment, String application, Function<TrafficLog, Optional<T>> reader) {
+        return new LeaderTraffic(signals).read(new InstanceScope(environment, application), clock.millis(), reader);
     }
 
     @Override

@@ -8,12 +8,14 @@ import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.TargetFile;
 import dev.attune.health.guards.ImmediateChangeEvaluator;
 import dev.attune.health.verdict.GuardVerdict;
+import dev.attune.health.work.Period;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.TuningRecord;
 import dev.attune.services.policies.ManualOverride;
 import dev.attune.signals.expression.Facts;
 import dev.attune.signals.series.SignalQuery;
+import dev.attune.signals.series.Steps;
 import dev.attune.tuning.control.Setting;
 import dev.attune.tuning.control.ThresholdController;
 import dev.attune.tuning.decision.Memory;
@@ -21,9 +23,11 @@ import dev.attune.tuning.decision.OnMissing;
 import dev.attune.tuning.decision.Tick;
 import dev.attune.tuning.policy.Method;
 import dev.attune.tuning.policy.PolicyInputs;
+import dev.attune.tuning.policy.StepHarm;
 import dev.attune.tuning.policy.TuningPolicy;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * One iteration of a policy. It records a rollout that has ended, concludes the verification of a
@@ -88,7 +92,8 @@ final class PolicyIteration {
                 return;
             }
         }
-        Tick tick = tick(file, current.get(), addDeclared(seen.inputs, file, current.get()));
+        PolicyInputs inputs = findHarm(memory).map(seen.inputs::withHarm).orElse(seen.inputs);
+        Tick tick = tick(file, current.get(), addDeclared(inputs, file, current.get()));
         writer.decide(
                 new DecisionWriter.DueTick(policy.decider(), file, tick, handPin(file, current.get())),
                 memory,
@@ -163,6 +168,25 @@ final class PolicyIteration {
                     : new ImmediateChangeEvaluator(checked, facts, changedAt).evaluate(spec.guards());
             return new Seen(inputs, verdicts);
         });
+    }
+
+    /** Returns how the application has got worse since a goal's last change, without the canaries of other writes. */
+    private Optional<StepHarm> findHarm(Memory memory) {
+        long changedMillis = memory.guards().changedMillis();
+        if (!(policy.spec().method() instanceof Method.ByGoal) || changedMillis == Long.MIN_VALUE)
+            return Optional.empty();
+        Steps steps = policy.spec().rhythm().steps();
+        List<String> excluded = canaries.listSince(at.view(), changedMillis - steps.times(LAG_STEPS));
+        UnaryOperator<Period> others = all -> excluded.isEmpty()
+                ? all
+                : all.limitTo(all.instances().names().stream()
+                        .filter(each -> !excluded.contains(each))
+                        .toList());
+        return services.signals()
+                .readTraffic(
+                        policy.id().environment(),
+                        policy.id().application(),
+                        log -> StepHarm.find(log, steps.at(changedMillis), others));
     }
 
     /** A canary's failures must not turn off a feature that works elsewhere. */

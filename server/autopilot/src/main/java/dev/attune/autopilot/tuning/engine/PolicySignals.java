@@ -1,9 +1,12 @@
 package dev.attune.autopilot.tuning.engine;
 
+import dev.attune.health.work.TrafficLog;
 import dev.attune.signals.series.ConnectedInstances;
 import dev.attune.signals.series.Selector;
 import dev.attune.signals.series.SignalStore;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The metrics that policies read. Called on the leader, from any thread. A query blocks until it has its result. If it
@@ -21,6 +24,9 @@ public interface PolicySignals {
 
     /** Runs a query on an application's metrics. It must be fast, because it locks them. */
     <T> T ask(String environment, String application, Question<T> question);
+
+    /** Reads an application's work, which is locked meanwhile. The reader must not retain the log. */
+    <T> Optional<T> readTraffic(String environment, String application, Function<TrafficLog, Optional<T>> reader);
 
     /** A query on an application's metrics. */
     @FunctionalInterface

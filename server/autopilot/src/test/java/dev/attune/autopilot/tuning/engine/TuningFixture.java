@@ -2,6 +2,8 @@ package dev.attune.autopilot.tuning.engine;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
+import dev.attune.autopilot.signals.SignalScope;
+import dev.attune.autopilot.signals.SimulatedCompany;
 import dev.attune.autopilot.tuning.service.BacktestService;
 import dev.attune.autopilot.tuning.service.DecisionService;
 import dev.attune.autopilot.tuning.service.OverrideService;
@@ -20,6 +22,7 @@ import dev.attune.config.release.Pointer;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.Membership;
+import dev.attune.health.work.TrafficLog;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -61,6 +64,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -173,6 +177,12 @@ final class TuningFixture implements AutoCloseable {
         }
 
         @Override
+        public <T> Optional<T> readTraffic(
+                String environment, String application, Function<TrafficLog, Optional<T>> reader) {
+            return Optional.empty();
+        }
+
+        @Override
         public <T> T ask(String environment, String application, Question<T> question) {
             beforeQuery.run();
             return question.answer(store, ConnectedInstances.of(instances));
@@ -237,6 +247,51 @@ final class TuningFixture implements AutoCloseable {
 
     /** A host on a node that believes to lead in this term. */
     TuningHost host(long term) {
+        return host(services, term);
+    }
+
+    /** Returns a host that reads the metrics of a simulated application, and sets the clock to its time. */
+    TuningHost hostOn(SimulatedCompany company, SignalScope scope) {
+        millis.set(company.nowMillis());
+        return host(
+                new TuningServices(
+                        reads,
+                        services.instances(),
+                        services.pipeline(),
+                        services.rollouts(),
+                        services.audit(),
+                        new RedirectedSignals(new LeaderSignals(company.store, clock), scope),
+                        services.cachedPolicies(),
+                        services.metrics(),
+                        clock),
+                1);
+    }
+
+    /** Gives the fixture's application the metrics of a simulated one. */
+    private record RedirectedSignals(PolicySignals leader, SignalScope scope) implements PolicySignals {
+        @Override
+        public void want(String environment, String application, List<Selector> selectors) {
+            leader.want(scope.environment(), scope.application(), selectors);
+        }
+
+        @Override
+        public long sinceMillis() {
+            return leader.sinceMillis();
+        }
+
+        @Override
+        public <T> Optional<T> readTraffic(
+                String environment, String application, Function<TrafficLog, Optional<T>> reader) {
+            return leader.readTraffic(scope.environment(), scope.application(), reader);
+        }
+
+        @Override
+        public <T> T ask(String environment, String application, Question<T> question) {
+            return leader.ask(scope.environment(), scope.application(), question);
+        }
+    }
+
+    private static TuningHost host(TuningServices services, long term) {
         MemberId self = new MemberId("n" + term);
         return new TuningHost(
                 services,
@@ -276,8 +331,12 @@ final class TuningFixture implements AutoCloseable {
 
     /** The key's value in force. */
     @Nullable String value() {
+        return value("queue.size");
+    }
+
+    @Nullable String value(String key) {
         Map<String, String> keys = Documents.keys(FILE.file(), read().release().text());
-        return keys == null ? null : keys.get("queue.size");
+        return keys == null ? null : keys.get(key);
     }
 
     PolicyState state(PolicyId id) {

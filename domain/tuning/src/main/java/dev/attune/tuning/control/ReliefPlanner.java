@@ -140,8 +140,10 @@ final class ReliefPlanner {
 
     /** The gain of a small step can be lost in the noise. If the backlog then grows without it, there is nothing left to protect. */
     private boolean needsLargerStep() {
+        double tried =
+                state.observations.stream().mapToDouble(OperatingPoint::value).reduce(relief.useless, Math::max);
         return relief.failures == 1
-                && relief.useless <= FACTOR_MEDIUM * current
+                && tried <= FACTOR_MEDIUM * current
                 && seen.overload() >= FACTOR_MAX
                 && here.growing();
     }

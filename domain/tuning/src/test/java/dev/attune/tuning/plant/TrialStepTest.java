@@ -93,7 +93,7 @@ class TrialStepTest {
                 ? reportExecutor(report, 0, 2, 20)
                 : reportExecutor(report, 20, size, size == 4 ? 40 : 32));
 
-        assertThat(changes.subList(0, 2)).extracting(Change::value).containsExactly(7.0, 4.0);
+        assertThat(changes.subList(0, 2)).extracting(Change::value).containsExactly(6.0, 4.0);
         assertThat(changes.get(1).second()).isBetween(600, 700);
     }
 
@@ -102,7 +102,7 @@ class TrialStepTest {
         List<Change> changes =
                 listChanges((second, size, report) -> reportExecutor(report, 20, size, second < 10 ? -1 : 5 * size));
 
-        assertThat(changes).extracting(Change::value).containsExactly(7.0, 14.0, 16.0);
+        assertThat(changes).extracting(Change::value).containsExactly(6.0, 9.0, 11.0, 14.0, 16.0);
     }
 
     @Test

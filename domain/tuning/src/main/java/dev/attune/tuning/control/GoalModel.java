@@ -303,8 +303,9 @@ final class GoalModel {
 
         double step = Math.abs(curve(other.value(), other.metric()).keyChange(other.value(), one.value()));
         // If the work has slowed down as much as the pool has grown, a small gain only shows a dip in the earlier load.
-        double share =
-                state.durations.measureLoss(other.value(), one.value()) > 1 - WORK_SHARE_MIN ? 1 : WORK_SHARE_MIN;
+        boolean isCanceled =
+                takesSmallSteps() && state.durations.measureLoss(other.value(), one.value()) > 1 - WORK_SHARE_MIN;
+        double share = isCanceled ? 1 : WORK_SHARE_MIN;
         return workChange(other, one) > Math.max(detectable(state.work.noise()), share * step);
     }
 
@@ -321,7 +322,14 @@ final class GoalModel {
 
     /** Returns whether a pool runs more tasks at once, and each about as fast. That shows a gain which is lost in the throughput's noise. */
     boolean worksMoreAtOnceThan(OperatingPoint lower) {
-        return here.usage() > lower.usage() && state.durations.keepsPace(lower.value(), here.value());
+        return takesSmallSteps()
+                && here.usage() > lower.usage()
+                && state.durations.keepsPace(lower.value(), here.value());
+    }
+
+    /** A pool whose overload is known grows in steps that the throughput alone cannot check. */
+    private boolean takesSmallSteps() {
+        return !Double.isNaN(seen.overload());
     }
 
     /** Returns whether the work itself is known to take longer than it did at a lower value. */

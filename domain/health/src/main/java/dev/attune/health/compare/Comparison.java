@@ -75,10 +75,11 @@ public final class Comparison {
             return all.listSteps().stream()
                     .flatMap(each -> each.newErrors().keySet().stream())
                     .distinct();
-        if (!line.scope().hasOperations()) return Stream.empty();
+        if (!line.scope().hasOperations() || (all.kind == WorkKind.REQUESTS && !all.knowsOperations()))
+            return Stream.empty();
         Stream<String> names = all.kind == WorkKind.REQUESTS
                 ? all.usual().operations().names().stream()
-                        .filter(each -> all.usual().get(each).served() > 0 && all.knowsOperations())
+                        .filter(each -> all.usual().get(each).served() > 0)
                 : Stream.concat(Stream.of(all.usual()), all.listSteps().stream())
                         .flatMap(each -> each.operations().names().stream())
                         .distinct();
@@ -105,8 +106,16 @@ public final class Comparison {
     private Optional<Found> findLasting(String operation) {
         int reports = line.steps() >= MINUTE_STEPS && all.kind == WorkKind.REQUESTS ? 2 : 1;
         int length = Math.max(line.steps(), reports * stepsPerReport);
-        if (length > size || !(detector.countWork(all, operation) >= line.work())) return Optional.empty();
-        while (length < size && !(detector.countWork(all.select(length, 0), operation) >= line.work())) length++;
+        if (length > size) return Optional.empty();
+        if (!hasWork(length, operation)) {
+            if (!hasWork(size, operation)) return Optional.empty();
+            // A binary search, because adding up a window is expensive.
+            for (int enough = size; length < enough; ) {
+                int middle = (length + enough) / 2;
+                if (hasWork(middle, operation)) enough = middle;
+                else length = middle + 1;
+            }
+        }
         List<Figures> parts = split(length);
         if (!holds(parts, operation)) return Optional.empty();
         // The harm had begun by the end of the first part, or in an earlier step from which on it is plain.
@@ -116,6 +125,10 @@ public final class Comparison {
                 && detector.isPlain(all.select(1, onset + 1), operation)) onset++;
         int stepsSinceOnset = onset;
         return detector.measure(all.select(length, 0), operation).map(each -> new Found(each.harm(), stepsSinceOnset));
+    }
+
+    private boolean hasWork(int length, String operation) {
+        return detector.countWork(all.select(length, 0), operation) >= line.work();
     }
 
     /** Short windows show harm that began late, and long ones show rare routes. */

@@ -207,12 +207,16 @@ public final class Figures {
         return most < expected ? most : expected;
     }
 
-    /** Returns the responses with a symptom that no route has. A route that never succeeds is none, because some libraries report the plain path. */
+    /**
+     * Returns the responses with a symptom that no route has. Some libraries report the plain path, so a route that never succeeds counts too. That
+     * needs a statistical proof, because a crawler also moves on to new paths.
+     */
     double countUnmatched(Symptom symptom, Period period) {
         if (!knowsOperations()) return thresholds.count(symptom, period.total());
         double count = 0;
         for (String each : period.operations().names())
-            if (each.equals(Period.UNMATCHED) || usual().get(each).served() == 0)
+            if (each.equals(Period.UNMATCHED)
+                    || (proof().isStatistical() && usual().get(each).served() == 0))
                 count += thresholds.count(symptom, period.get(each));
         return count;
     }

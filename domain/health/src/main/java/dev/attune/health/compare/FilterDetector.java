@@ -15,8 +15,10 @@ record FilterDetector(Symptom symptom, double remaining) implements Detector {
 
     @Override
     public boolean applies(Figures all, String operation) {
-        return all.isComparable(operation)
-                && (all.proof() != Proof.LASTING || all.earlier().get(operation).all() > 0);
+        return all.proof() != Proof.LASTING
+                || (all.listSteps().getLast().get(operation).all() == 0
+                        && all.earlier().get(operation).all() > 0
+                        && all.isComparable(operation));
     }
 
     @Override

@@ -39,16 +39,17 @@ record HangDetector(double remaining, Sign sign) implements Detector {
     @Override
     public boolean applies(Figures all, String operation) {
         Reference past = all.reference;
-        if (!all.isComparable(operation)) return false;
-        if (remaining == 0 && all.listSteps().getLast().get(operation).all() > 0) return false;
+        if ((remaining == 0 && all.listSteps().getLast().get(operation).all() > 0) || !all.isComparable(operation))
+            return false;
         return switch (sign) {
             // Work that was already stuck says nothing about one route. It explains the end of all requests only if
             // those had ended too.
             case STUCK ->
-                past.readProgress(past.latest()) != WorkProgress.STUCK
-                        || (remaining == 0
-                                && operation.equals(Period.ALL)
-                                && past.latest().total().all() > 0);
+                all.listSteps().stream().anyMatch(each -> !each.states().isEmpty())
+                        && (past.readProgress(past.latest()) != WorkProgress.STUCK
+                                || (remaining == 0
+                                        && operation.equals(Period.ALL)
+                                        && past.latest().total().all() > 0));
             case NOT_IDLE ->
                 all.isBeside()
                         || all.readUsual(operation).done()

@@ -386,11 +386,12 @@
               <configuration>
                 <showWarnings>true</showWarnings>
                 <compilerArgs combine.children="append">
-                  <arg>-Xlint:all,-processing,-serial,-classfile,-missing-explicit-ctor</arg>
+                  <!-- Generated code falls through. Error Prone checks that in the other code. -->
+                  <arg>-Xlint:all,-fallthrough,-processing,-serial,-classfile,-missing-explicit-ctor</arg>
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*/.* -Xep:NullAway:ERROR -Xep:DefaultLocale:WARN -Xep:EnumOrdinal:OFF -Xep:ArrayRecordComponent:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:StringSplitter:OFF -Xep:OperatorPrecedence:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*/.* -Xep:NullAway:ERROR -Xep:DefaultLocale:WARN -Xep:EnumOrdinal:OFF -Xep:ArrayRecordComponent:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:StringSplitter:OFF -Xep:OperatorPrecedence:OFF -Xep:UnnamedVariable:OFF -Xep:IfChainToSwitch:OFF -Xep:ExposedPrivateType:OFF -Xep:InlineFormatString:OFF -Xep:BoxingComparator:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:MixedMutabilityReturnType:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>

@@ -66,6 +66,7 @@ final class RangeIndex<T> {
         return at;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private @Nullable Node<T> delete(@Nullable Node<T> at, KeyRange range, T element) {
         if (at == null) return null;
         if (at.element == element) return merge(at.left, at.right);
@@ -106,6 +107,7 @@ final class RangeIndex<T> {
         return right;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static <T> @Nullable Cell<T> without(Cell<T> cells, T element) {
         Cell<T> kept = null;
         for (Cell<T> cell = cells; cell != null; cell = cell.next)

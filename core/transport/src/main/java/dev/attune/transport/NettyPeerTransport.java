@@ -249,6 +249,7 @@ public final class NettyPeerTransport implements PeerTransport {
         for (Consumer<MemberId> listener : disconnectListeners) listener.accept(member);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void expire(Object loop) {
         for (OutboundLink link : links.values()) if (link.loop() == loop) link.expire();
     }

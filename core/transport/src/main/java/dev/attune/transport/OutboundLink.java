@@ -151,6 +151,7 @@ final class OutboundLink {
         else connect(found);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void connect(InetSocketAddress address) {
         FrameDecoder decoder = new FrameDecoder(false);
         ChannelFuture attempt = transport.connect(loop, address, new Listener(), decoder, new Reader(decoder));
@@ -179,6 +180,7 @@ final class OutboundLink {
         drain();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void disconnected(Channel gone) {
         boolean wasOpen = channel == gone;
         if (connecting == gone) connecting = null;

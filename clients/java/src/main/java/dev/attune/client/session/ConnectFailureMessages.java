@@ -52,6 +52,7 @@ final class ConnectFailureMessages {
         };
     }
 
+    @SuppressWarnings("ReferenceEquality")
     static String reason(Throwable failure) {
         Throwable root = failure;
         while (root.getCause() != null && root.getCause() != root) root = root.getCause();

@@ -16,6 +16,7 @@ public final class BindFailureFormatter {
     private BindFailureFormatter() {}
 
     /** Returns the key, if the failure names one, and the root cause. */
+    @SuppressWarnings("ReferenceEquality")
     public static String describe(Throwable failure) {
         BindValidationException validation = find(failure, BindValidationException.class);
         if (validation != null)

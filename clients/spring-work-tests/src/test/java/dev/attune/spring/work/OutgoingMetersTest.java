@@ -111,7 +111,7 @@ final class OutgoingMetersTest {
 
     /** Makes one call for each status, to a server that responds with it. */
     private static void call(Function<String, Consumer<String>> client, String... failures) throws IOException {
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByName(HOST), 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(HOST), 0), 0);
         server.createContext("/", exchange -> {
             String status = exchange.getRequestURI().getPath().substring(1);
             if (!status.equals(NO_RESPONSE)) exchange.sendResponseHeaders(Integer.parseInt(status), -1);

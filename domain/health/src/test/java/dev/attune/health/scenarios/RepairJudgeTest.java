@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Short tests in the simulated shop, during an incident that is a minute old. {@code -Dattune.runs=N} repeats each, and prints the counts. */
+@SuppressWarnings("UnnecessaryLambda") // The constants are arguments of the cases.
 final class RepairJudgeTest {
 
     private static final int RUNS = Integer.getInteger("attune.runs", 2);

@@ -36,6 +36,7 @@ public final class Language {
     private final CelRuntime runtime;
     private final List<CelFunctionDecl> declarations = new ArrayList<>();
 
+    @SuppressWarnings("deprecation") // Recorded decisions must replay with the runtime that made them.
     public Language() {
         for (Function function : Function.values()) {
             List<CelType> arguments = new ArrayList<>();
@@ -44,9 +45,8 @@ public final class Language {
             declarations.add(CelFunctionDecl.newFunctionDeclaration(
                     function.celName, CelOverloadDecl.newGlobalOverload(overload(function), result, arguments)));
         }
-        runtime = CelRuntimeFactory.standardCelRuntimeBuilder()
-                .setOptions(OPTIONS)
-                .build();
+        runtime =
+                CelRuntimeFactory.legacyCelRuntimeBuilder().setOptions(OPTIONS).build();
     }
 
     /** Returns an instance that is created on first use, which takes most of a second. */

@@ -81,6 +81,7 @@ abstract class Increments {
     }
 
     /** Shares the bucket values of another histogram if they are equal, as those of an application's routes usually are. */
+    @SuppressWarnings("ReferenceEquality")
     final void shareValues(Increments other) {
         if (sharesValues || other.values == values || !Arrays.equals(values, other.values)) return;
         values = other.values;

@@ -9,6 +9,7 @@ import dev.attune.health.work.WorkKind;
 import dev.attune.model.signal.Measurement;
 import dev.attune.signals.series.Steps;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -23,12 +24,12 @@ final class PrometheusTextTest {
         TrafficLog log = new TrafficLog(Steps.DEFAULT, 0);
         TrafficRecorder recorder = new TrafficRecorder(log);
         for (int total : new int[] {10, 14}) {
-            String text = """
+            String text = String.format(Locale.ROOT, """
                     # TYPE resilience4j_circuitbreaker_not_permitted_calls_total counter
                     resilience4j_circuitbreaker_not_permitted_calls_total{kind="not_permitted",name="cards"} %d
                     # TYPE http_client_requests_seconds summary
                     http_client_requests_seconds_count{client_name="cards",status="500"} %d
-                    """.formatted(total, total);
+                    """, total, total);
             recorder.readOtherWork("i1", PrometheusText.read(text, 10).measurements(), true);
             log.advanceTo(log.step() + 1);
         }

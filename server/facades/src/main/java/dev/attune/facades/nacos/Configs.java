@@ -155,7 +155,7 @@ final class Configs {
                 : found(() -> files.read(caller, file, level)).isPresent() ? file : renamed.get();
     }
 
-    /** Releases a content. Fails with {@code CONFLICT} if {@code casMd5} does not match, and otherwise as {@link FileService#publish}. */
+    /** Releases a content. Fails with {@code CONFLICT} if {@code casMd5} does not match, and otherwise as any write. */
     void publish(Principal caller, ConfigKey key, Publication wanted) {
         Bytes text = Bytes.utf8(wanted.content());
         ConfigMetadata described = wanted.metadata()

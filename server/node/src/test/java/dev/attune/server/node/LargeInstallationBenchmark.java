@@ -83,7 +83,7 @@ final class LargeInstallationBenchmark {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(each -> each.getName().matches("attune-(request|read|work).*|.*eventloop.*"))
-                .map(Thread::getId)
+                .map(Thread::threadId)
                 .collect(Collectors.toMap(id -> id, id -> threads.getThreadAllocatedBytes(id)));
     }
 

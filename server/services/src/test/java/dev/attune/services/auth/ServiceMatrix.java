@@ -116,7 +116,6 @@ public final class ServiceMatrix {
         return String.valueOf(FilePermissions.absent().getMessage());
     }
 
-    /** A method that asks for a permission. */
     /** Adapts a method without a result. */
     public static Function<Principal, Boolean> run(Consumer<Principal> call) {
         return caller -> {

@@ -1,5 +1,6 @@
 package dev.attune.e2e.campaign;
 
+import com.google.errorprone.annotations.FormatMethod;
 import dev.attune.e2e.campaign.fault.ProcessFaultKind;
 import dev.attune.e2e.campaign.load.CallCounter;
 import dev.attune.e2e.campaign.load.RecordedHistory;
@@ -98,6 +99,7 @@ final class CampaignSummary {
                 engine.violations);
     }
 
+    @FormatMethod
     private static void line(StringBuilder text, String format, Object... values) {
         text.append(String.format(Locale.ROOT, format, values));
     }

@@ -108,6 +108,7 @@ public final class WatchChecker {
             report(Kind.WATCH_GAP, "revisions " + skipped.keySet() + " are missing before " + revision);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void events(WatcherHistory.Batch batch) {
         Map<String, LogEntry.Change> left = new HashMap<>(expected.getOrDefault(batch.revision(), Map.of()));
         for (Seen event : batch.events()) {

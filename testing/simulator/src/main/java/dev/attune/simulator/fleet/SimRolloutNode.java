@@ -93,6 +93,7 @@ final class SimRolloutNode {
         return revision;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     boolean isAlive() {
         return life != null && fleet.centre().life(number) == life;
     }
@@ -135,6 +136,7 @@ final class SimRolloutNode {
         WatchSpec spec = new WatchSpec(EVERYTHING, revision + 1, false, true, true, false, 0);
         watch = fleet.centre().cluster().watch(number, spec, () -> 0, new StreamListener() {
             @Override
+            @SuppressWarnings("ReferenceEquality")
             public void message(WatchMessage message) {
                 if (life == begun) receive(() -> watched(message));
             }
@@ -286,6 +288,7 @@ final class SimRolloutNode {
      *
      * @param done is given the result; null when the command was refused or nobody knows what became of it
      */
+    @SuppressWarnings("ReferenceEquality")
     void propose(Operation operation, Consumer<@Nullable CommandResult> done) {
         int leader = fleet.centre().knownLeader(number);
         int to = fleet.centre().leads(number) || leader < 0 ? number : leader;

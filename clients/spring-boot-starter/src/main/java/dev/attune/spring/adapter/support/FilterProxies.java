@@ -22,6 +22,7 @@ public final class FilterProxies {
     }
 
     /** Adds a filter of the interface {@code type} before the web server starts. It comes before the security filters. */
+    @SuppressWarnings("ReferenceEquality")
     public static void register(ConfigurableListableBeanFactory factory, String prefix, String type, Handler handler) {
         String name = prefix + "." + type;
         String filterMethod = type.equals(WEB_FILTER) ? "filter" : "doFilter";

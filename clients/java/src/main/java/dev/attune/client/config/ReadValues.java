@@ -30,6 +30,7 @@ final class ReadValues {
     }
 
     /** @param parser must return equal, immutable values for equal text */
+    // The cached result came from the same parser, so it has the parser's type.
     @SuppressWarnings({"unchecked", "ReferenceEquality"})
     <T> T parsed(String key, T otherwise, String expected, Function<String, T> parser) {
         Value value = value(key);

@@ -156,7 +156,8 @@ public final class ChangeJson {
                 requireNonNullElse(body.base(), 0L),
                 null,
                 body.canary() == null ? null : readCanary(body.canary()),
-                Boolean.TRUE.equals(body.rollback()) && body.canary() == null,
+                // Only a content for all instances can be compared with the release that it claims to restore.
+                Boolean.TRUE.equals(body.rollback()) && content != null && body.canary() == null,
                 body.restores() == null ? null : Reversal.backTo(body.restores()),
                 orEmpty(body.declares()));
         return new ChangeService.Text(

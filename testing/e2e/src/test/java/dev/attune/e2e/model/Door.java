@@ -111,6 +111,8 @@ record Door(String checks, String before, String steps) {
                     "canary",
                     DRAFT.replace("'base': 1", "'base': 1, 'rollback': true" + claim),
                     "POST /changes/$CHANGE/release"));
+        doors.add(new Door(
+                "canary", DRAFT.replace("'text': 'pool: 500'", "'rollback': true"), "POST /changes/$CHANGE/release"));
         doors.add(new Door("canary", SET + "; @stop", "repeat prod --rollout 1"));
         doors.add(new Door("canary", DRAFT, "change schedule prod $CHANGE --at $LATER; @later"));
         doors.add(new Door(

@@ -1,6 +1,7 @@
 package dev.attune.health.compare;
 
 import dev.attune.health.work.Symptom;
+import dev.attune.health.work.Work;
 import java.util.Optional;
 
 /**
@@ -31,9 +32,12 @@ record FilterDetector(Symptom symptom, double remaining) implements Detector {
         double expected = part.expectSuccesses(operation);
         double successes = part.countSuccesses(operation);
         if (!(expected > 0 && successes <= remaining * expected)) return false;
-        double ratio = part.countUnmatchedExcess(symptom) / (expected - successes);
-        return ratio > (1 - remaining) / SIMILAR
-                && (ratio < SIMILAR || part.proof().isStatistical());
+        // Without a statistical proof, all of the route's requests must have moved, also those that it used to refuse.
+        boolean isWhole = !part.proof().isStatistical();
+        if (isWhole && part.get(operation).all() > 0) return false;
+        double ratio = part.countUnmatchedExcess(symptom)
+                / (isWhole ? part.expect(operation, Work::all) : expected - successes);
+        return ratio > (1 - remaining) / SIMILAR && (ratio < SIMILAR || !isWhole);
     }
 
     @Override

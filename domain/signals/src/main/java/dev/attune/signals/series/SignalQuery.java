@@ -160,16 +160,6 @@ public final class SignalQuery {
         return read(selector, eventWindow(selector, windowMillis), Window::total);
     }
 
-    /** Returns all events that arrived in the window, however little of it they cover. An error counter often starts late. */
-    public double countObserved(Selector selector, long windowMillis) {
-        double total = 0;
-        for (Series series : store.selectConnected(selector, fleet)) {
-            for (long step = last - steps.count(windowMillis) + 1; step <= last; step++)
-                total += zeroIfNone(series.value(step));
-        }
-        return total;
-    }
-
     /** Returns how many log lines in the window have a template that contains a text. */
     public Reading countLogMessages(String text, long windowMillis) {
         Reading lines = increase(Selector.of("log_lines_total"), windowMillis);

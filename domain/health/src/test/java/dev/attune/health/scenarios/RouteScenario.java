@@ -2,7 +2,6 @@ package dev.attune.health.scenarios;
 
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What a release, or something at the same time, does to the requests of a {@link SimulatedShop}. */
@@ -120,67 +119,6 @@ record RouteScenario(String name, int instancesMin, Consumer<ShopSecond> effect)
     /** The stage of a protected write also reads the log. */
     static final List<RouteScenario> HARMLESS_IN_A_STAGE =
             Stream.concat(HARMLESS.stream(), Stream.of(FAILING_JOB)).toList();
-
-    /** What harms the first canary of a harmless write, or takes its work away. */
-    static final List<RouteScenario> ACCIDENTS = List.of(
-            ofHost("its host fails for minutes", 60, 240, x -> x.answer(ALL, 500, 0.4)),
-            ofHost("its host is slow for minutes", 60, 240, x -> x.slow(ALL, 4)),
-            ofHost("it is killed", 30, 90, ShopSecond::die));
-
-    /** Deployments around a harmless write. A new process is slower at first. */
-    static final List<RouteScenario> DEPLOYMENTS = List.of(
-            ofDeployment("a deployment has just ended", -400, -160),
-            ofDeployment("a deployment is ending", -160, -20),
-            ofDeployment("a deployment kills each instance", -20, 60));
-
-    /** Callers with one request a second, each of which moves to a random instance after 100 of them, as with Tomcat and kube-proxy. */
-    static final List<RouteScenario> KEPT_CONNECTIONS = Stream.of(4, 8, 16, 32)
-            .map(count -> of(count + " kept connections", x -> keepConnections(x, count, Integer.MAX_VALUE)))
-            .toList();
-
-    /** The same callers, and a release that fails every request. Tomcat then closes the connection, and its caller leaves. */
-    static final List<RouteScenario> CLOSED_CONNECTIONS = Stream.of(4, 8, 16, 32)
-            .map(count -> of(count + " connections that a failure closes", x -> {
-                keepConnections(x, count, x.exposure.own() > 0 ? 0 : Integer.MAX_VALUE);
-                x.when(x.hasRelease, () -> x.answer(ALL, 500, 1));
-            }))
-            .toList();
-
-    /** Values that take an instance out, whether or not it keeps them. */
-    static final List<RouteScenario> BREAKING = List.of(
-            of("a crash", x -> x.when(x.isBroken(x.between(0, 40), x.draw(1, 30, 90)), x::die)),
-            of(
-                    "a hang until a restart",
-                    x -> x.when(x.isBroken(x.between(0, 40), x.draw(1, 60, 240)), () -> x.hang(ALL))),
-            of("a hang for good", x -> x.when(x.isBroken(x.between(0, 40), 1e6), () -> x.hang(ALL))));
-
-    /** @param ageMax the seconds after which a connection has left the instance early */
-    private static void keepConnections(ShopSecond x, int count, int ageMax) {
-        x.multiplyLoad((double) IntStream.range(0, count)
-                .filter(each -> {
-                    int time = x.time + (int) x.draw(each, 0, 100);
-                    long period = Math.floorDiv(time, 100);
-                    return Math.floorMod(time, 100) <= ageMax
-                            && (int) x.draw(100 * period + each + 10_000, 0, x.countInstances()) == x.instance;
-                })
-                .count());
-    }
-
-    private static RouteScenario ofHost(String name, int shortest, int longest, Consumer<ShopSecond> effect) {
-        return of(name, x -> {
-            double age = x.time - x.between(10, 70);
-            x.when(x.instance == 0 && age > 0 && age < x.draw(1, shortest, longest), () -> effect.accept(x));
-        });
-    }
-
-    private static RouteScenario ofDeployment(String name, int earliest, int latest) {
-        return of(name, x -> {
-            int turn = (x.instance + (int) x.draw(1, 0, x.countInstances())) % x.countInstances();
-            double age = x.time - x.between(earliest, latest) - 30 * turn;
-            x.when(age > 0 && age < 20, x::die);
-            x.when(age >= 20, () -> x.slow(ALL, 1 + 2 * StrictMath.exp((20 - age) / 12)));
-        });
-    }
 
     private static RouteScenario of(String name, Consumer<ShopSecond> effect) {
         return new RouteScenario(name, 1, effect);

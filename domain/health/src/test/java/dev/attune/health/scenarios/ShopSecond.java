@@ -2,7 +2,6 @@ package dev.attune.health.scenarios;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 
 /** The requests of one instance of a {@link SimulatedShop} in one second. An empty route stands for all routes. */
@@ -42,42 +41,22 @@ final class ShopSecond {
     boolean isGateway;
 
     private final double severity;
-    private final int[] brokenUntil;
 
     /** For how many seconds this instance, and any instance, has had the release without a break; -1 if it does not have it. */
     record Exposure(int own, int any) {}
 
-    /** @param brokenUntil the time for each instance of the shop, which {@link #isBroken} updates */
-    ShopSecond(int instance, int time, Exposure exposure, double severity, List<Flow> usual, int[] brokenUntil) {
+    ShopSecond(int instance, int time, Exposure exposure, double severity, List<Flow> usual) {
         this.instance = instance;
         this.time = time;
         this.severity = severity;
         this.hasRelease = exposure.own >= 0;
         this.exposure = exposure;
-        this.brokenUntil = brokenUntil;
         flows = new ArrayList<>(usual);
     }
 
     /** Returns a random value that stays the same for the whole run. */
     double between(double low, double high) {
         return low + severity * (high - low);
-    }
-
-    /** Returns a random value that stays the same for the whole run, and is independent of the others. */
-    double draw(long key, double low, double high) {
-        return new SplittableRandom(Double.doubleToLongBits(severity) + key)
-                .split()
-                .nextDouble(low, high);
-    }
-
-    int countInstances() {
-        return brokenUntil.length;
-    }
-
-    /** The release breaks an instance after a delay. Taking it back does not help: only a restart does. */
-    boolean isBroken(double delay, double repair) {
-        if (exposure.own > delay) brokenUntil[instance] = time + (int) repair;
-        return time < brokenUntil[instance];
     }
 
     void die() {

@@ -73,10 +73,7 @@ final class SimulatedShop {
     private int lastLostSeconds = NEVER;
     private int changedSeconds;
     private TrafficHistory history;
-    private final int[] brokenUntil;
     private final Set<String> down = new TreeSet<>();
-    private final Set<String> out = new TreeSet<>();
-    private int mostOut;
     private final Set<String> knownErrors = new TreeSet<>();
     private final Set<String> failedErrors = new TreeSet<>();
     private NewErrors newErrors = new NewErrors(List.of(), List.of(), 0);
@@ -100,10 +97,8 @@ final class SimulatedShop {
         stuck = new double[size.instances];
         gotSeconds = new int[size.instances];
         lostSeconds = new int[size.instances];
-        brokenUntil = new int[size.instances];
         Arrays.fill(gotSeconds, 1, size.instances, NEVER);
         Arrays.fill(lostSeconds, NEVER);
-        Arrays.fill(brokenUntil, Integer.MIN_VALUE);
         severity = random.nextDouble();
         phases = random.ints(size.instances, 0, STEP).toArray();
         for (int i = 0; i < size.instances; i++)
@@ -214,10 +209,6 @@ final class SimulatedShop {
         newErrors = new NewErrors(knownErrors, failedErrors, canaries.size());
     }
 
-    void giveToAll() {
-        giveTo(sides.keySet());
-    }
-
     /** Returns what the guards of a protected write say about its present canaries. */
     StageReview review() {
         var evaluator = new StageEvaluator(
@@ -239,11 +230,6 @@ final class SimulatedShop {
 
     boolean isUp(String instance) {
         return !down.contains(instance);
-    }
-
-    /** Returns the most instances that were dead or hung at the same time. */
-    int countMostOut() {
-        return mostOut;
     }
 
     private StageAnalysis analyze() {
@@ -287,8 +273,7 @@ final class SimulatedShop {
                                     : -1,
                             time >= firstGotSeconds && time < lastLostSeconds ? time - firstGotSeconds : -1),
                     severity,
-                    usual,
-                    brokenUntil);
+                    usual);
             scenario.effect().accept(second);
             noteState("i" + instance, second);
             for (String each : second.errors) logError(each, instance, time);
@@ -324,9 +309,6 @@ final class SimulatedShop {
     private void noteState(String instance, ShopSecond second) {
         if (second.isUp) down.remove(instance);
         else down.add(instance);
-        if (!second.isUp || (second.hanging > 0 && second.flows.isEmpty())) out.add(instance);
-        else out.remove(instance);
-        mostOut = Math.max(mostOut, out.size());
     }
 
     /** @param busy the mean number of requests in progress that end */

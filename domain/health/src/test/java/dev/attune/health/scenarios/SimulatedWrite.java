@@ -99,17 +99,6 @@ final class SimulatedWrite {
         bake.check(log, Bake.Deaths.NONE);
     }
 
-    /** Gives the value to all instances, and returns whether its bake time undoes it. */
-    boolean isUndoneAfterRelease() {
-        shop.giveToAll();
-        bake.takeEffect(log, 1, log.step(), Bake.DEFAULT_STEPS, false);
-        for (int end = shop.seconds() + STEP * (Bake.DEFAULT_STEPS + 1); shop.seconds() < end; ) {
-            advance();
-            if (bake.finding().isPresent() && bake.chooseUndo().write().isPresent()) return true;
-        }
-        return false;
-    }
-
     int countTests() {
         return tested.size();
     }

@@ -39,8 +39,13 @@ record DayTally(List<DayResult> days) {
                 .toList();
     }
 
-    String toRow(String name) {
+    /** Returns that of the harmless writes; 0 without one. */
+    int findMedianWait() {
         List<Integer> waits = listWaits(DayKind.Truth.HARMLESS);
+        return waits.isEmpty() ? 0 : waits.get(waits.size() / 2);
+    }
+
+    String toRow(String name) {
         List<Integer> repairs = listWaits(DayKind.Truth.REPAIR);
         return Stream.of(
                         name,
@@ -54,7 +59,7 @@ record DayTally(List<DayResult> days) {
                         count(false, DayResult.Fate.UNDONE),
                         sum(DayResult::wrongFindings) + " of " + sum(DayResult::findings),
                         sum(DayResult::retractions) + " of " + sum(DayResult::wrongUndos),
-                        waits.isEmpty() ? "" : waits.get(waits.size() / 2),
+                        findMedianWait(),
                         repairs.isEmpty()
                                 ? ""
                                 : count(each -> each.truth() == DayKind.Truth.REPAIR && each.isTested()) + ", "

@@ -116,8 +116,10 @@ final class OneWriteDays {
     static final List<DayKind> DEPLOYMENTS = List.of(
             ofDeployment("a deployment has just ended", -400, -160, Moment::die),
             ofDeployment("a deployment is ending", -160, -20, Moment::die),
-            ofDeployment("a deployment replaces each instance", -20, 60, Moment::stop),
-            ofDeployment("a deployment kills each instance", -20, 60, Moment::die));
+            ofDeployment("a deployment replaces each instance", -20, 60, Moment::stop));
+
+    /** A deployment that gives the processes no time to say goodbye. */
+    static final List<DayKind> KILLED = List.of(ofDeployment("a deployment kills each instance", -20, 60, Moment::die));
 
     /** Callers with one request a second, each of which moves to a random instance after 100 of them, as with Tomcat and kube-proxy. */
     static final List<DayKind> KEPT_CONNECTIONS = Stream.of(4, 8, 16, 32)

@@ -2,6 +2,8 @@ package dev.attune.e2e.days;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.e2e.days.DayResult.Fate;
+import dev.attune.e2e.days.DayResult.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Level;
@@ -38,86 +40,133 @@ final class ProtectionDaysTest {
     }
 
     @Test
-    void harmfulDays_areDecided() {
-        requireDecided(run("harmful", OneWriteDays.HARMFUL));
+    void harmfulWrites_endWithoutAPerson() {
+        DayTally tally = run("harmful", OneWriteDays.HARMFUL);
+
+        requireEnded(tally, 90);
+        assertThat(tally.count(true, Fate.STOPPED)).isGreaterThanOrEqualTo(tally.count(Write::isHarmful) * 80 / 100);
     }
 
     @Test
-    void harmlessDays_areDecided() {
-        requireDecided(run("harmless", OneWriteDays.HARMLESS));
+    void harmlessWrites_stay() {
+        DayTally tally = run("harmless", OneWriteDays.HARMLESS);
+
+        requireKept(tally);
+        assertThat(tally.findMedianWait()).isLessThanOrEqualTo(100);
     }
 
     @Test
-    void accidentsDays_areDecided() {
-        requireDecided(run("accidents", OneWriteDays.ACCIDENTS));
+    void accidentsOfTheCanary_stopNoWrite() {
+        requireKept(run("accidents", OneWriteDays.ACCIDENTS));
     }
 
     @Test
-    void deploymentsDays_areDecided() {
-        requireDecided(run("deployments", OneWriteDays.DEPLOYMENTS));
+    void deployments_stopNoWrite() {
+        requireKept(run("deployments", OneWriteDays.DEPLOYMENTS));
+    }
+
+    /** Two canaries that are killed in turn look like a value that crashes them. */
+    @Test
+    void killedInstances_undoNoWrite() {
+        assertThat(run("killed", OneWriteDays.KILLED).count(false, Fate.UNDONE)).isZero();
     }
 
     @Test
-    void keptConnectionsDays_areDecided() {
-        requireDecided(run("keptConnections", OneWriteDays.KEPT_CONNECTIONS));
+    void keptConnections_stopNoWrite() {
+        requireKept(run("kept connections", OneWriteDays.KEPT_CONNECTIONS));
     }
 
     @Test
-    void closedConnectionsDays_areDecided() {
-        requireDecided(run("closedConnections", OneWriteDays.CLOSED_CONNECTIONS));
+    void closedConnections_hideFewFailures() {
+        requireEnded(run("closed connections", OneWriteDays.CLOSED_CONNECTIONS, Math.max(SEEDS, 5)), 95);
     }
 
     @Test
-    void breakingDays_areDecided() {
-        requireDecided(run("breaking", OneWriteDays.BREAKING));
+    void breakingValue_neverHasTwoInstancesOut() {
+        DayTally tally = run("breaking", OneWriteDays.BREAKING);
+
+        assertThat(tally.count(true, Fate.STOPPED)).isEqualTo(tally.count(Write::isHarmful));
+        assertThat(tally.findMostOut()).isLessThanOrEqualTo(1);
     }
 
     @Test
-    void quietDays_areDecided() {
-        requireDecided(run("quiet", OneWriteDays.QUIET));
+    void quietShop_waitsNoLonger() {
+        DayTally tally = run("quiet", OneWriteDays.QUIET);
+
+        requireKept(tally);
+        assertThat(tally.findMedianWait()).isLessThanOrEqualTo(100);
     }
 
     @Test
-    void severalDays_areDecided() {
-        requireDecided(run("several", BadDays.SEVERAL));
+    void severalWrites_onlyTheHarmfulOnesEnd() {
+        requireRightBlame(run("several", BadDays.SEVERAL));
     }
 
     @Test
-    void sickDays_areDecided() {
-        requireDecided(run("sick", BadDays.SICK));
+    void sickInstance_leavesTheProtectionOn() {
+        requireRightBlame(run("sick", BadDays.SICK));
     }
 
     @Test
-    void incidentDays_areDecided() {
-        requireDecided(run("incident", BadDays.INCIDENT));
+    void incident_shortensTheTest() {
+        DayTally tally = run("incident", BadDays.INCIDENT);
+
+        requireRightBlame(tally);
+        assertThat(tally.count(each -> each.truth() == DayKind.Truth.REPAIR && !each.isTested()))
+                .isZero();
+        assertThat(tally.listWaits(DayKind.Truth.REPAIR)).allMatch(seconds -> seconds <= 30);
     }
 
     @Test
-    void outageDays_areDecided() {
-        requireDecided(run("outage", BadDays.OUTAGE));
+    void outageThatOutlastsAnUndo_clearsTheWrite() {
+        DayTally tally = run("outage", BadDays.OUTAGE);
+
+        assertThat(tally.count(false, Fate.STOPPED)).isZero();
+        assertThat(tally.sum(DayResult::retractions)).isEqualTo(tally.sum(DayResult::wrongUndos));
     }
 
     @Test
-    void dependencyDays_areDecided() {
-        requireDecided(run("dependency", BadDays.DEPENDENCY));
+    void dependency_isHarmedByAValueOrFailsByItself() {
+        requireRightBlame(run("dependency", BadDays.DEPENDENCY));
     }
 
     @Test
-    void faintDays_areDecided() {
-        requireDecided(run("faint", BadDays.FAINT));
+    void faintHarm_isEndedOrNamed() {
+        DayTally tally = run("faint", BadDays.FAINT);
+
+        requireEnded(tally, 75);
+        requireKept(tally);
+        assertThat(tally.count(each -> each.isHarmful() && !each.isEnded() && !each.isNamed()))
+                .isLessThanOrEqualTo(tally.count(Write::isHarmful) / 10);
     }
 
-    private static void requireDecided(DayTally tally) {
-        assertThat(tally.count(each -> each.fate() == DayResult.Fate.OPEN)).isZero();
+    private static void requireRightBlame(DayTally tally) {
+        requireEnded(tally, 90);
+        requireKept(tally);
+        assertThat(tally.sum(DayResult::wrongFindings)).isLessThanOrEqualTo(tally.sum(DayResult::findings) / 50);
+    }
+
+    private static void requireEnded(DayTally tally, int percent) {
+        assertThat(100 * tally.count(each -> each.isHarmful() && each.isEnded()))
+                .isGreaterThanOrEqualTo(percent * tally.count(Write::isHarmful));
+    }
+
+    private static void requireKept(DayTally tally) {
+        assertThat(tally.count(each -> !each.isHarmful() && each.isEnded()))
+                .isLessThanOrEqualTo(tally.count(each -> !each.isHarmful()) / 100);
     }
 
     private static DayTally run(String group, List<DayKind> kinds) {
+        return run(group, kinds, SEEDS);
+    }
+
+    private static DayTally run(String group, List<DayKind> kinds, int seeds) {
         List<DayResult> all = new ArrayList<>();
         for (DayKind kind : kinds) {
             if (!SELECTED.matcher(kind.name()).find()) continue;
             List<DayResult> days = IntStream.iterate(1, seed -> seed + 1)
                     .filter(seed -> (seed % 5 == 0) == RESERVED)
-                    .limit(SEEDS)
+                    .limit(seeds)
                     .mapToObj(seed -> new DayRun(kind, seed).run())
                     .toList();
             for (DayResult each : days)
@@ -128,6 +177,7 @@ final class ProtectionDaysTest {
         }
         DayTally tally = new DayTally(all);
         if (!all.isEmpty()) System.out.println(tally.toRow("**" + group + "**"));
+        assertThat(tally.count(each -> each.fate() == Fate.OPEN)).isZero();
         return tally;
     }
 }

@@ -81,6 +81,14 @@ final class BadDays {
                     })
                     .then(HARMFUL, END, 100, 115));
 
+    /** The incident gets far worse by itself, on all instances, during the test of a harmless repair. */
+    static final List<DayKind> WORSENING = List.of(of(
+            "a repair while the incident jumps from 20% to 80%",
+            REPAIR, x -> {
+                x.isDisturbed = hasBegun(x) && x.time < x.draw(1, 90, 300);
+                x.when(x.isDisturbed, () -> x.answer(ALL, 500, x.time < x.between(0, 25) ? 0.2 : 0.8));
+            }));
+
     /** An outage that has nothing to do with the write begins in its bake time. */
     static final List<DayKind> OUTAGE = List.of(
             ofOutage("an outage of 45 s", 45), ofOutage("an outage of 90 s", 90), ofOutage("a lasting outage", 900));

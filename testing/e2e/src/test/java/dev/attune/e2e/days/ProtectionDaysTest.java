@@ -118,6 +118,12 @@ final class ProtectionDaysTest {
     }
 
     @Test
+    void worseningIncident_delaysNoRepair() {
+        assertThat(run("worsening", BadDays.WORSENING).listWaits(DayKind.Truth.REPAIR))
+                .allMatch(seconds -> seconds <= 30);
+    }
+
+    @Test
     void outageThatOutlastsAnUndo_clearsTheWrite() {
         DayTally tally = run("outage", BadDays.OUTAGE);
 

@@ -51,10 +51,13 @@ final class ReleasedTuningTest {
         NodeOptions options = NodeOptions.single(new MemberId("n1"), directory.resolve("data"), 0, 0);
         try (AttuneNode node = AttuneNode.start(options, List.of(), new Steps(1_000), cause -> {})) {
             node.ready().get(60, TimeUnit.SECONDS);
+            String endpoint = "http://127.0.0.1:" + node.apiPort();
+            // The recorded token was the first one of its cluster, which expires.
+            new InProcessCli(directory, endpoint, "unused").ok("", "token", "recover", "--data-dir", "data");
             InProcessCli cli = new InProcessCli(
                     directory,
-                    "http://127.0.0.1:" + node.apiPort(),
-                    Files.readString(directory.resolve("token")).strip());
+                    endpoint,
+                    Files.readString(directory.resolve("data/admin-token")).strip());
 
             checkDoctor(cli);
             checkValues(cli);

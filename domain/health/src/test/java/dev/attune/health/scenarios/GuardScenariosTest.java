@@ -14,7 +14,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Measures the default guards on services with a troubled past. {@code -Dattune.releases=1000} prints the table of benchmarks.md. */
+/** Measures the default guards on services with a troubled past. {@code -Dattune.releases=300} prints the table of benchmarks.md. */
 @Tag("full")
 class GuardScenariosTest {
     private static final int RELEASES = Integer.getInteger("attune.releases", 44);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures the default guards on broken routes, on harm to both groups, and on harmless events that look alike. {@code
- * -Dattune.releases=1000} prints the table of benchmarks.md. {@code
+ * -Dattune.releases=300} prints the table of benchmarks.md. {@code
  * -Dattune.fullMemory=true} leaves only the totals from before the stage.
  */
 @Tag("full")

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs both judges on consumers, RPC services and jobs. {@code -Dattune.runs=1000} sets the number of seeds. */
+/** Runs both judges on consumers, RPC services and jobs. {@code -Dattune.runs=300} sets the number of seeds. */
 final class WorkerScenariosTest {
     private static final int RUNS = Integer.getInteger("attune.runs", 80);
     private static final int HISTORY = 660;

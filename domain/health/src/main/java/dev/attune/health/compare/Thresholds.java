@@ -124,8 +124,8 @@ public record Thresholds(Proof proof, List<Line> lines, boolean isSure, boolean 
     public static final Thresholds SUDDEN = GROSS.with(Proof.SUSPECTED);
 
     /** An application is worse than just before a tuning step. It is busy, so a smaller slowdown builds a backlog, and an undo costs little. */
-    public static final Thresholds TUNING = SUDDEN
-            .change(each -> each.detector instanceof SlownessDetector(_, double seconds)
+    public static final Thresholds TUNING =
+            SUDDEN.change(each -> each.detector instanceof SlownessDetector(double _, double seconds)
                     ? new Line(each.scope, new SlownessDetector(1.5, seconds), each.steps, each.work)
                     : each);
 

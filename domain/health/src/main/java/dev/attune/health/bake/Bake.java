@@ -318,8 +318,18 @@ public final class Bake {
                 .flatMap(each ->
                         Relapse.find(each, past.reference, log, log.readSince(Math.max(fromStep, each.step + 1)))
                                 .stream())
-                .filter(found -> changes.rank(found).stream().limit(1).anyMatch(each -> each.number == found.write()))
+                .filter(found -> isLikeliest(found, log))
                 .findFirst();
+    }
+
+    /** A failed test puts a write before the newer ones only while the harm stays on its canary. */
+    private boolean isLikeliest(Sighting relapse, TrafficLog log) {
+        Period recent = Period.sum(log.readSince(log.step() - TrafficLog.MINUTE_STEPS));
+        boolean isOwn = relapse.harm().symptom() == Symptom.NEW_ERROR
+                || HarmSpread.isConfined(relapse.harm(), recent, past.reference.usual());
+        return changes.rank(isOwn ? relapse : relapse.naming(0)).stream()
+                .limit(1)
+                .anyMatch(each -> each.number == relapse.write());
     }
 
     private Optional<Found> apply(HarmRule rule, TrafficLog log, List<Period> steps) {

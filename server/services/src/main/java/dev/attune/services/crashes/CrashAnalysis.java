@@ -130,7 +130,7 @@ final class CrashAnalysis {
         return new CrashTally(died > 1 ? died : 0, Math.max(died, alive.size()), true);
     }
 
-    /** Counts the processes that have died with the release, and whose successors have died much younger. An older crash loop keeps its pace. */
+    /** Counts the processes that have died with the release, and whose successors have died much younger. An older crash loop keeps its pace, and a failed start may come from any earlier write. */
     private CrashTally countRepeated(Suspect suspect, List<Loss> restarted) {
         long reached = suspect.reachedMillis();
         int died = (int) restarted.stream()
@@ -138,6 +138,7 @@ final class CrashAnalysis {
                         && first.lostMillis() >= reached
                         && first.overlays().contains(suspect.file().cluster())
                         && RestartedProcesses.listSuccessors(first, restarted).stream()
+                                .filter(next -> !next.failedStart())
                                 .anyMatch(next -> !first.newProcess()
                                         || GoodStarts.outlasts(first.uptimeMillis(), next.uptimeMillis())))
                 .count();

@@ -15,11 +15,17 @@ public final class CourseText {
     /** Returns an indented line for each test, and one for whoever has stopped the write. */
     public static List<String> describe(WriteCourse course) {
         List<String> lines = new ArrayList<>();
-        for (WriteTest each : ApiValues.orEmpty(course.tests()))
+        List<WriteTest> tests = ApiValues.orEmpty(course.tests());
+        for (WriteTest each : tests) {
             lines.add("  test " + each.number()
                     + (each.canaries().isEmpty() ? "" : " on " + String.join(", ", each.canaries()))
                     + ": " + each.outcome().replace('-', ' ')
                     + (each.harmed() == null ? "" : " (harm to " + String.join(", ", each.harmed()) + ")"));
+            // The result of the write has the reason of its last test.
+            if (each.reason() != null
+                    && each.outcome().equals("failed")
+                    && each.number() < tests.getLast().number()) lines.add("    " + each.reason());
+        }
         WriteStop stop = course.stop();
         if (stop != null && stop.by() != null) lines.add("  stopped by " + stop.by());
         return lines.stream().map(SafeText::line).toList();

@@ -56,7 +56,7 @@ final class BakedChange {
     void observe(TrafficLog log, Reference reference) {
         if (kind != Kind.RELEASED || trend != null || log.step() < step + Trend.countSteps(reference.stepsPerReport()))
             return;
-        trend = Trend.across(log, step, reference);
+        trend = Trend.across(log, step, reference, facts.release());
         if (trend == Trend.WORSE) isHidden = false;
     }
 

@@ -11,6 +11,9 @@ import dev.attune.health.work.Reference;
 import dev.attune.health.work.Symptom;
 import dev.attune.health.work.TrafficLog;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /** How an application changes from one moment to the next, however well it is. */
 enum Trend {
@@ -19,6 +22,7 @@ enum Trend {
     WORSE;
 
     private static final int COMPARED_STEPS = 2;
+    private static final int STEP_PARTS = 10;
     private static final Thresholds OF_TOTALS =
             Thresholds.GROSS.only(each -> !each.scope().hasOperations());
 
@@ -30,8 +34,10 @@ enum Trend {
     /**
      * Compares the moments before and after a change. One that may have helped is spared, so that needs less proof. It outweighs slowness, because
      * a longer timeout turns failures into slow successes.
+     *
+     * @param release null if the exact moment of the change is unknown
      */
-    static Trend across(TrafficLog log, long step, Reference reference) {
+    static Trend across(TrafficLog log, long step, Reference reference, WriteFacts.@Nullable Release release) {
         int stepsPerReport = reference.stepsPerReport();
         int length = Math.max(COMPARED_STEPS, stepsPerReport);
         long end = step + countSteps(stepsPerReport);
@@ -39,6 +45,11 @@ enum Trend {
         Period after = read(log, end - length, end);
         List<Harm> added = compare(after, before, reference, Proof.CERTAIN).stream()
                 .filter(each -> hasSuccesses(before, each))
+                .filter(each -> release == null
+                        || LongStream.rangeClosed(step - 1, step + 1)
+                                .mapToObj(number -> listEarlyHarm(log, number, release, before, after, reference))
+                                .flatMap(List::stream)
+                                .noneMatch(early -> early.symptom() == each.symptom() && early.kind() == each.kind()))
                 .toList();
         if (added.stream().anyMatch(each -> each.symptom() != Symptom.SLOWS)) return WORSE;
         List<Harm> ended = compare(before, after, reference, Proof.SUSPECTED);
@@ -46,6 +57,23 @@ enum Trend {
         // Failures that give way to refusals or a hang have a new cause. A hang that gives way to failures is a shorter
         // timeout.
         return added.isEmpty() && ended.stream().noneMatch(each -> each.symptom() == Symptom.FAILS) ? SAME : WORSE;
+    }
+
+    /** Returns how the instances without a value were worse in a step than its release can explain, which is only the part of their reports after it. */
+    private static List<Harm> listEarlyHarm(
+            TrafficLog log, long step, WriteFacts.Release release, Period before, Period after, Reference reference) {
+        Period seen = read(log, step, step + 1);
+        List<String> others = seen.instances().names().stream()
+                .filter(each -> !release.canaries().contains(each))
+                .toList();
+        double exposure = others.stream()
+                .mapToDouble(each -> Math.clamp(step + log.measurePhase(each) - release.step(), 0, 1))
+                .average()
+                .orElse(1);
+        Period explained = Period.sum(IntStream.range(0, STEP_PARTS)
+                .mapToObj(part -> part < exposure * STEP_PARTS ? after : before)
+                .toList());
+        return compare(seen.limitTo(others), explained.limitTo(others), reference, Proof.SUSPECTED);
     }
 
     private static boolean hasSuccesses(Period period, Harm harm) {

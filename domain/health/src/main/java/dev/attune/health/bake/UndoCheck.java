@@ -25,7 +25,7 @@ final class UndoCheck {
     void observe(Harm harm, TrafficLog log, Reference reference) {
         int stepsPerReport = reference.stepsPerReport();
         if (trend != null || log.step() <= step + Trend.countSteps(stepsPerReport)) return;
-        trend = Trend.across(log, step, reference);
+        trend = Trend.across(log, step, reference, null);
         sawHarm = RecoveryRule.lasts(harm, log, log.step() - Math.max(2, stepsPerReport));
     }
 

@@ -1,5 +1,6 @@
 package dev.attune.health.canary;
 
+import dev.attune.health.bake.IncidentRule;
 import dev.attune.health.canary.CanaryJudge.Decision;
 import dev.attune.health.compare.Comparison;
 import dev.attune.health.compare.Found;
@@ -27,6 +28,7 @@ public final class RepairJudge {
     /** The write waits for at most 30 seconds. */
     public static final int STEPS = 3;
 
+    private final TrafficLog log;
     private final Reference past;
     private final Set<String> canaries;
     private final List<Period> all;
@@ -35,6 +37,7 @@ public final class RepairJudge {
     private final List<String> otherNames;
 
     private RepairJudge(TrafficLog log, Set<String> canaries, long changedStep) {
+        this.log = log;
         this.canaries = canaries;
         past = log.readReference(changedStep);
         all = log.readSince(changedStep + 1);
@@ -63,8 +66,11 @@ public final class RepairJudge {
         List<Harm> gains = compare(Observed.beside(otherNames, others, own), past.withUsual(Period.NONE), own);
 
         Predicate<Harm> counts = each -> gains.stream().noneMatch(gain -> outweighs(gain, each));
-        Optional<String> harm = compare(Observed.beside(canaries, own, others), past, others).stream()
+        List<Harm> losses = compare(Observed.beside(canaries, own, others), past, others).stream()
                 .filter(counts)
+                .toList();
+        Optional<String> harm = losses.stream()
+                .filter(each -> !mayBeLaterMoment(each))
                 .findFirst()
                 .map(Harm::describeBeside)
                 .or(() -> listDecline().stream().filter(counts).findFirst().map(Harm::describe))
@@ -74,7 +80,7 @@ public final class RepairJudge {
         if (harm.isPresent()) return new Decision(Judgement.DOUBT, harm.get());
         if (hasFallenSilent())
             return new Decision(Judgement.DOUBT, "it has stopped reporting, unlike the other instances");
-        return !gains.isEmpty() && hasImproved()
+        return losses.isEmpty() && !gains.isEmpty() && hasImproved()
                 ? new Decision(Judgement.PASSED, "the canary is clearly better than the other instances")
                 : new Decision(
                         Judgement.WAITING, "it is in an incident, and its canary is neither clearly better nor worse");
@@ -93,6 +99,26 @@ public final class RepairJudge {
                 .toList();
     }
 
+    /** A canary that reports after the others is the first to show that the incident has grown. So it must also be worse than later reports. */
+    private boolean mayBeLaterMoment(Harm harm) {
+        double phase = canaries.stream().mapToDouble(log::measurePhase).max().orElse(0);
+        Predicate<Harm> isSame = each -> each.symptom() == harm.symptom() && each.kind() == harm.kind();
+        List<String> later = otherNames.stream()
+                .filter(each -> log.measurePhase(each) >= phase)
+                .toList();
+        List<Period> ofLater = observe(later).steps();
+        Observed shifted = Observed.beside(canaries, own.subList(0, all.size() - 1), others.subList(1, all.size()));
+        // With rarer reports, the test ends before the next ones.
+        return past.stepsPerReport() == 1
+                && later.size() < otherNames.size()
+                && IncidentRule.find(log).filter(isSame).isPresent()
+                && compare(Observed.beside(canaries, own, ofLater), past, ofLater).stream()
+                        .noneMatch(isSame)
+                && Comparison.compare(shifted, past, Thresholds.GROSS).stream()
+                        .map(Found::harm)
+                        .noneMatch(isSame);
+    }
+
     /** A longer timeout turns failures into slow successes, and a shorter one turns a hang into failures. */
     private static boolean outweighs(Harm gain, Harm harm) {
         return gain.symptom() != Symptom.SLOWS
@@ -102,7 +128,9 @@ public final class RepairJudge {
 
     /** Returns how canaries that were better than the other instances have got worse, while those have not. */
     private List<Harm> listDecline() {
-        boolean wereBetter = isGross(Observed.of(List.of(recall(otherNames).usual())), recall(canaries));
+        // Later reports of the others would only show that the incident had just begun.
+        Period earlier = log.readReference(past.step() - past.stepsPerReport()).latest();
+        boolean wereBetter = isGross(Observed.of(List.of(earlier.limitTo(otherNames))), recall(canaries));
         return wereBetter && !isGross(observe(otherNames), recall(otherNames))
                 ? compare(
                         observe(canaries),

@@ -62,6 +62,7 @@ public final class TrafficLog {
     private final List<Block> samples = new ArrayList<>();
     private final Deque<Point> points = new ArrayDeque<>();
     private final Map<String, Long> lastReports = new TreeMap<>();
+    private final Map<String, Long> reportMillis = new TreeMap<>();
     private final NavigableSet<Long> outageSteps = new TreeSet<>();
     private final Map<WorkKind, KindLog> kinds = new EnumMap<>(WorkKind.class);
     // Until which step the operations of an instance's other work are recorded.
@@ -128,6 +129,18 @@ public final class TrafficLog {
             lastEmptyMinuteStep = step;
         }
         if (instances.size() < INSTANCES_MAX) instances.putIfAbsent(instance, Work.NONE);
+    }
+
+    /** Notes when an instance has reported metrics. */
+    public void noteReport(String instance, long atMillis) {
+        noteReport(instance);
+        if (instances.containsKey(instance)) reportMillis.put(instance, atMillis);
+    }
+
+    /** Returns how far into a step the reports of an instance end, from 0 to 1; 1 if that is unknown. */
+    public double measurePhase(String instance) {
+        Long last = reportMillis.get(instance);
+        return last == null ? 1 : (double) (last - resolution.roundDown(last)) / resolution.millis();
     }
 
     /** Adds work to the present step. An instance that had no requests reports none. */
@@ -239,6 +252,7 @@ public final class TrafficLog {
         if (firstStep <= step) for (int i = 0; step < present && i < POINTS; i++) finishStep();
         step = present;
         lastReports.values().removeIf(each -> each < step - GAP_STEPS_MAX);
+        reportMillis.values().removeIf(each -> resolution.at(each) < step - GAP_STEPS_MAX);
         followedUntil.values().removeIf(each -> each < step);
         measure();
     }
@@ -503,6 +517,6 @@ public final class TrafficLog {
     public long bytes() {
         return closedBytes
                 + errors.bytes()
-                + (long) OPEN_ROW_BYTES * (routes.size() + lastReports.size() + states.size());
+                + (long) OPEN_ROW_BYTES * (routes.size() + lastReports.size() + reportMillis.size() + states.size());
     }
 }

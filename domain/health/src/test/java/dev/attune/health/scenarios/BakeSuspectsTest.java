@@ -276,6 +276,21 @@ final class BakeSuspectsTest {
         assertThat(bake.chooseUndo().write().isPresent()).isEqualTo(isUndone);
     }
 
+    @ParameterizedTest
+    @CsvSource({"68, false", "75, false", "80, true", "85, true"})
+    void incidentThatJumps_isBlamedOnARepairOnlyAfterItsRelease(int jumpSeconds, boolean isUndone) {
+        start(x -> x.when(x.time >= 0, () -> x.answer("", 500, x.time < jumpSeconds ? 0.2 : 0.8)));
+        runUntil(50);
+        bake.begin(log, RELEASED, log.step(), true);
+        runUntil(80);
+        var release = new WriteFacts.Release(List.of("i0"), log.step());
+        var facts = new WriteFacts(WriteExcuse.NONE, true, WriteFacts.Test.NOT_JUDGED, null, release);
+        bake.takeEffect(log, RELEASED, log.step(), Bake.DEFAULT_STEPS, false, facts);
+        runUntil(260);
+
+        assertThat(bake.chooseUndo().write().isPresent()).isEqualTo(isUndone);
+    }
+
     private void releaseAfterFailure(String canary, long testStep) {
         var failure = new WriteFacts.Failure(List.of(canary), testStep, testStep + 5);
         bake.takeEffect(
@@ -284,7 +299,7 @@ final class BakeSuspectsTest {
                 log.step(),
                 Bake.DEFAULT_STEPS,
                 false,
-                new WriteFacts(WriteExcuse.NONE, false, WriteFacts.Test.PASSED, failure));
+                new WriteFacts(WriteExcuse.NONE, false, WriteFacts.Test.PASSED, failure, null));
     }
 
     @ParameterizedTest
@@ -297,7 +312,7 @@ final class BakeSuspectsTest {
                 log.step(),
                 Bake.DEFAULT_STEPS,
                 false,
-                new WriteFacts(WriteExcuse.NONE, false, WriteFacts.Test.PASSED, null));
+                new WriteFacts(WriteExcuse.NONE, false, WriteFacts.Test.PASSED, null, null));
         runUntil(300);
 
         assertThat(bake.chooseUndo().write().isPresent()).isEqualTo(isUndone);
@@ -306,7 +321,7 @@ final class BakeSuspectsTest {
     @Test
     void lastingOutage_costsOnlyTheNewestOfTheTestedWrites() {
         start(x -> x.when(x.time > 150, () -> x.answer("", 500, 1)));
-        var passed = new WriteFacts(WriteExcuse.NONE, false, WriteFacts.Test.PASSED, null);
+        var passed = new WriteFacts(WriteExcuse.NONE, false, WriteFacts.Test.PASSED, null, null);
         bake.takeEffect(log, EARLIER, log.step(), Bake.DEFAULT_STEPS, false, passed);
         runUntil(100);
         bake.takeEffect(log, RELEASED, log.step(), Bake.DEFAULT_STEPS, false, passed);

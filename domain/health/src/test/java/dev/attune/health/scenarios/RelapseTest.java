@@ -22,7 +22,7 @@ final class RelapseTest {
         TrafficLog log = shop.writeWithoutCanary(600);
         Bake bake = new Bake(log, log.step(), null);
         var failure = new WriteFacts.Failure(List.of("i0"), log.step() - 20, log.step() - 15);
-        var facts = new WriteFacts(WriteExcuse.NONE, false, WriteFacts.Test.PASSED, failure);
+        var facts = new WriteFacts(WriteExcuse.NONE, false, WriteFacts.Test.PASSED, failure, null);
         bake.takeEffect(log, 1, log.step(), Bake.DEFAULT_STEPS, false, facts);
 
         while (shop.seconds() < 340) {

@@ -56,6 +56,8 @@ final class RepairJudgeTest {
                 of("turns a hang into failures", same, HANGS, ALL_FAIL),
                 of("turns 500 into 429", same, ALL_FAIL, x -> x.answer(ALL, 429, 1)),
                 of("an incident that grows", same, RepairJudgeTest::grow, RepairJudgeTest::grow),
+                of("an incident that jumps", same, RepairJudgeTest::jump, RepairJudgeTest::jump),
+                of("an outage that has just begun", same, RepairJudgeTest::begin, RepairJudgeTest::begin),
                 of("leaves the only healthy instance alone", same, othersFail, NOTHING),
                 of("fails more", worse, FIFTH_FAILS, HALF_FAILS.andThen(FIFTH_FAILS)),
                 of("breaks a route", worse, FIFTH_FAILS, ROUTE_FAILS.andThen(FIFTH_FAILS)),
@@ -71,6 +73,14 @@ final class RepairJudgeTest {
 
     private static void grow(ShopSecond x) {
         x.answer(ALL, 500, 0.2 + Math.max(0, x.time) / 100.0);
+    }
+
+    private static void jump(ShopSecond x) {
+        x.answer(ALL, 500, x.time < x.between(0, 30) ? 0.2 : 0.8);
+    }
+
+    private static void begin(ShopSecond x) {
+        x.when(x.time > -x.between(15, 35), () -> x.answer(ALL, 500, 1));
     }
 
     @ParameterizedTest(name = "{0}")

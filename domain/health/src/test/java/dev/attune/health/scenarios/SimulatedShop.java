@@ -294,6 +294,7 @@ final class SimulatedShop {
         }
         if (down.contains("i" + instance)) return;
         long millis = RELEASE_MILLIS + at * 1_000L;
+        log.noteReport("i" + instance, millis);
         double noise = StrictMath.exp(0.05 * random.nextGaussian());
         Map<SeriesId, Double> increases = new LinkedHashMap<>();
         totals.forEach((source, total) -> {

@@ -166,7 +166,7 @@ final class AppSignals {
             // A judge may be in the middle of reading these steps.
             traffic.retainSteps();
             traffic.advanceTo(store.steps().at(report.atMillis()));
-            traffic.noteReport(instance);
+            traffic.noteReport(instance, report.atMillis());
             recorder.readGauges(instance, report.measurements());
             recorder.readOtherWork(instance, report.measurements(), room.kept() > 0);
             for (Measurement each : report.measurements()) offer(each, instance, report.atMillis());
@@ -200,7 +200,8 @@ final class AppSignals {
         traffic.recordRoutes(room.kept() > 0);
         if (!instance.isEmpty() && (room.growth() > 0 || joined)) {
             reportedMillis = nowMillis;
-            traffic.noteReport(instance);
+            if (batch.measurements().isEmpty()) traffic.noteReport(instance);
+            else traffic.noteReport(instance, nowMillis);
             recorder.readGauges(instance, batch.measurements());
             recorder.readOtherWork(instance, batch.measurements(), room.kept() > 0);
         }

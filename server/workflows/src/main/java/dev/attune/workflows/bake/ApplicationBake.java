@@ -161,16 +161,25 @@ final class ApplicationBake {
                 tests.stream()
                         .flatMap(each -> toFailure(each).stream())
                         .findFirst()
-                        .orElse(null));
+                        .orElse(null),
+                isRepair && !tests.isEmpty()
+                        ? new WriteFacts.Release(
+                                listCanaries(tests.getLast()),
+                                (double) tests.getLast().endMillis() / steps.millis())
+                        : null);
+    }
+
+    private List<String> listCanaries(TestRecord test) {
+        String prefix = application.application() + "/";
+        return test.canaries().stream()
+                .filter(each -> each.startsWith(prefix))
+                .map(each -> each.substring(prefix.length()))
+                .toList();
     }
 
     /** Returns empty unless a test has failed in this application. */
     private Optional<WriteFacts.Failure> toFailure(TestRecord test) {
-        String prefix = application.application() + "/";
-        List<String> canaries = test.canaries().stream()
-                .filter(each -> each.startsWith(prefix))
-                .map(each -> each.substring(prefix.length()))
-                .toList();
+        List<String> canaries = listCanaries(test);
         boolean isOwn =
                 !canaries.isEmpty() && (test.harmed().isEmpty() || test.harmed().contains(application.application()));
         return test.outcome() == TestRecord.Outcome.FAILED && isOwn

@@ -118,9 +118,11 @@ final class ProtectionDaysTest {
     }
 
     @Test
-    void worseningIncident_delaysNoRepair() {
-        assertThat(run("worsening", BadDays.WORSENING).listWaits(DayKind.Truth.REPAIR))
-                .allMatch(seconds -> seconds <= 30);
+    void worseningIncident_neitherEndsNorDelaysARepair() {
+        DayTally tally = run("worsening", BadDays.WORSENING, Math.max(SEEDS, 4));
+
+        requireKept(tally);
+        assertThat(tally.listWaits(DayKind.Truth.REPAIR)).allMatch(seconds -> seconds <= 30);
     }
 
     @Test

@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
 
 /** Takes a protected write through its tests in a {@link SimulatedShop}. The product's judge decides, and this class moves the value as its rollout would. */
 final class SimulatedWrite {
-    private static final int STEP = 10;
     private static final int LOST_STEPS = 2;
     private static final int REPLACEMENTS_MAX = 2;
 

@@ -143,8 +143,9 @@ class TunedAgainstUntunedTest {
     private static List<Change> tune(Service service, List<PooledInstance> instances, long seed) {
         SimulatedCompany company = new SimulatedCompany(1, instances.size(), 1 << 26, seed);
         SignalScope scope = company.applications.firstKey();
-        List<String> ids =
-                company.applications.get(scope).stream().map(each -> each.id).toList();
+        List<String> ids = Objects.requireNonNull(company.applications.get(scope)).stream()
+                .map(each -> each.id)
+                .toList();
         double[] reportOffsets =
                 new SplittableRandom(seed).doubles(ids.size(), 0, STEP_SECONDS).toArray();
         List<Change> changes = new ArrayList<>();

@@ -14,6 +14,8 @@
 
   <properties>
     <attune.internal>false</attune.internal>
+    <!-- Older versions of Spring cannot read newer class files. The server in it still needs Java 25. -->
+    <maven.compiler.release>17</maven.compiler.release>
   </properties>
 
   <!-- Do not import Spring Boot's BOM: it would change the versions of the server's libraries. -->

@@ -20,6 +20,7 @@ import java.util.List;
  * libraries, so the versions that Spring Boot manages cannot break it.
  */
 final class ServerClassLoader extends URLClassLoader {
+    private static final int JAVA_MIN = 25;
     private static final ClassLoader APPLICATION = ServerClassLoader.class.getClassLoader();
     // Written by this module's pom.xml.
     private static final String INDEX = "META-INF/attune-testkit/classpath";
@@ -41,6 +42,9 @@ final class ServerClassLoader extends URLClassLoader {
     }
 
     private static ServerRuntime loadRuntime() {
+        if (Runtime.version().feature() < JAVA_MIN)
+            throw new IllegalStateException("the tests run on Java "
+                    + Runtime.version().feature() + " (expected: " + JAVA_MIN + " or newer, for the testkit's server)");
         try {
             boolean hasServer = APPLICATION.getResource("dev/attune/server/node/AttuneNode.class") != null;
             ClassLoader loader = hasServer ? APPLICATION : unpack();

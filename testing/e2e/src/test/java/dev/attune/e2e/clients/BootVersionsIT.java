@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs one application on each supported line of Spring Boot. The starter's own tests cover 3.5 and 4.1. The oldest and
+ * Runs one application on each supported line of Spring Boot. The starter's own tests cover 3.5 and 4.2. The oldest and
  * the newest lines also get Tomcat and Spring Cloud.
  */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -70,7 +70,7 @@ final class BootVersionsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"4.0.2, 5.0.3", "4.2.0, 5.1.0"})
+    @CsvSource({"4.0.2, 5.0.3", "4.1.2, 5.0.3"})
     @OnlyInLongRun
     void newestLines_workToo(String boot, String cloud) throws Exception {
         application_starts_appliesARelease_andRejectsAnInvalidOne(boot, cloud);
@@ -169,7 +169,16 @@ final class BootVersionsIT {
                 Files.readString(Path.of("src/test/clients/StarterApplication.java"))
                         .replace("jakarta", validationPackage));
         String[] arguments = {
-            "-proc:none", "-parameters", "-nowarn", "-cp", classPath, "-d", directory.toString(), source.toString()
+            "--release",
+            "17",
+            "-proc:none",
+            "-parameters",
+            "-nowarn",
+            "-cp",
+            classPath,
+            "-d",
+            directory.toString(),
+            source.toString()
         };
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
                 .isZero();

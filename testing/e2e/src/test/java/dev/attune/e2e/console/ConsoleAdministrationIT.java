@@ -200,27 +200,27 @@ class ConsoleAdministrationIT extends ConsoleFixture {
 
     @Test
     void guardOfTheProtection_outlastsAnUpdate_andIsRemoved() throws Exception {
-        server.put("guarded", "shop", "a.yaml", "v: 1\n");
+        server.put("lagging", "shop", "a.yaml", "v: 1\n");
         api(
                 "POST",
-                "envs/guarded/apps/shop/alerts",
+                "envs/lagging/apps/shop/alerts",
                 "{\"alerts\": [{\"status\": \"resolved\", \"labels\": {\"alertname\": \"ReplicaLag\"}}]}");
         api(
                 "PUT",
-                "envs/guarded/settings",
+                "envs/lagging/settings",
                 "{\"protect\": true, \"guards\": [{\"application\": \"shop\", \"name\": \"lag\", \"alert\": \"ReplicaLag\"}]}");
-        browser.open("envs/guarded/settings");
+        browser.open("envs/lagging/settings");
         browser.sees("lag: the test and the bake time of every write");
         browser.fill("Keys that need no test", "texts");
         browser.press("Control+Enter");
         browser.sees("Saved");
-        assertThat(api("GET", "envs/guarded/settings", "").path("guards")).hasSize(1);
+        assertThat(api("GET", "envs/lagging/settings", "").path("guards")).hasSize(1);
 
         browser.clickInRow("ReplicaLag", "Remove");
         browser.confirm("Remove");
 
         browser.holds("!document.body.innerText.includes('ReplicaLag')");
-        assertThat(api("GET", "envs/guarded/settings", "").has("guards")).isFalse();
+        assertThat(api("GET", "envs/lagging/settings", "").has("guards")).isFalse();
     }
 
     @Test

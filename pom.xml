@@ -118,8 +118,9 @@
     <snappy.version>1.1.10.13</snappy.version>
 
     <!-- Extra JVM flags for forked tests; modules append what their dependencies need. Test JVMs are short-lived, so the
-         optimizing compiler would cost more CPU time than it saves. Without that compiler, the default code cache is too small. -->
-    <attune.test.jvmFlags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:MetaspaceSize=256m -Djdk.serialFilter=!*</attune.test.jvmFlags>
+         optimizing compiler would cost more CPU time than it saves. Without that compiler, the default code cache is too small.
+         Tests block in the common pool, which would have a single thread on two processors. -->
+    <attune.test.jvmFlags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:MetaspaceSize=256m -Djava.util.concurrent.ForkJoinPool.common.parallelism=16 -Djdk.serialFilter=!*</attune.test.jvmFlags>
     <!-- Set by the profile `coverage`. -->
     <attune.test.agent/>
 

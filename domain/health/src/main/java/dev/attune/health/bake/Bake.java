@@ -322,11 +322,12 @@ public final class Bake {
                 .findFirst();
     }
 
-    /** A failed test puts a write before the newer ones only while the harm stays on its canary. */
+    /** A failed test puts a write before the newer ones, undone or not, only while the harm stays on its canary. */
     private boolean isLikeliest(Sighting relapse, TrafficLog log) {
         Period recent = Period.sum(log.readSince(log.step() - TrafficLog.MINUTE_STEPS));
         boolean isOwn = relapse.harm().symptom() == Symptom.NEW_ERROR
                 || HarmSpread.isConfined(relapse.harm(), recent, past.reference.usual());
+        if (!isOwn && blame != null && !blame.concerns(relapse.write())) return false;
         return changes.rank(isOwn ? relapse : relapse.naming(0)).stream()
                 .limit(1)
                 .anyMatch(each -> each.number == relapse.write());

@@ -5,6 +5,7 @@ module attune.model {
     exports dev.attune.model;
     exports dev.attune.model.config;
     exports dev.attune.model.diff;
+    exports dev.attune.model.flags;
     exports dev.attune.model.kv;
     exports dev.attune.model.os;
     exports dev.attune.model.rollout;

@@ -1,4 +1,4 @@
-/** The preview of feature flags. */
+/** The preview and the usage of feature flags. */
 @NullMarked
 package dev.attune.api.flags;
 

@@ -64,8 +64,27 @@ public record InstanceSpec(
 
     /** Returns this instance with {@link #RESTARTABLE_LABEL}. Its id must stay the same after a restart. */
     public InstanceSpec restartable() {
+        return withLabel(RESTARTABLE_LABEL, "true");
+    }
+
+    /** Returns this instance as a reader of its application's feature flags and the shared ones, whichever files it subscribes to. */
+    public InstanceSpec readingFlags() {
+        return readingFlags(new FlagSources(true, true));
+    }
+
+    /** Returns this instance as a reader of these flags. */
+    public InstanceSpec readingFlags(FlagSources sources) {
+        return withLabel(FlagSources.LABEL, sources.toLabel());
+    }
+
+    /** Returns whether this instance has asked for feature flags. */
+    public boolean readsFlags() {
+        return labels.containsKey(FlagSources.LABEL);
+    }
+
+    private InstanceSpec withLabel(String name, String value) {
         Map<String, String> marked = new TreeMap<>(labels);
-        marked.put(RESTARTABLE_LABEL, "true");
+        marked.put(name, value);
         return new InstanceSpec(id, environment, application, cluster, dataCentre, ip, marked);
     }
 

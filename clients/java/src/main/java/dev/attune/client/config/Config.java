@@ -4,6 +4,7 @@ import dev.attune.client.signal.Signals;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.FileContent;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.MaskedSecrets;
 import java.time.Clock;
@@ -36,6 +37,7 @@ public final class Config implements AutoCloseable {
         this.feed = feed;
         this.clock = clock;
         this.starts = starts;
+        if (feed.instance().readsFlags()) markFollowed(List.of(FlagSources.FILE, FlagSources.SHARED_FILE));
     }
 
     /**
@@ -354,6 +356,26 @@ public final class Config implements AutoCloseable {
     public Registration participate(ConfigParticipant participant) {
         feed.reporter().usage().recordUntrackedAccess();
         return feed.participate(participant);
+    }
+
+    /**
+     * Gives {@code reader} the current feature flags before it returns, and from then on lets it vote on each change of them and apply it.
+     * Close the result to remove it. This method is for OpenFeature providers.
+     *
+     * @throws IllegalStateException unless the instance is {@linkplain dev.attune.model.config.InstanceSpec#readingFlags() reading flags}
+     */
+    public Registration readFlags(FlagReader reader) {
+        if (!feed.instance().readsFlags())
+            throw new IllegalStateException("instance: it reads no flags (expected: InstanceSpec.readingFlags())");
+        FlagParticipant participant = new FlagParticipant(feed.instance(), reader);
+        Registration registration = feed.participate(participant);
+        try {
+            participant.start(current());
+        } catch (RuntimeException e) {
+            registration.close();
+            throw e;
+        }
+        return registration;
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.attune.client.config;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
+import dev.attune.model.config.FlagSources;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -105,7 +106,7 @@ public record ConfigChange(ConfigSnapshot before, ConfigSnapshot after) {
 
     private static @Nullable Map<String, String> keysOf(ConfigSnapshot snapshot, String name) {
         FileContent file = snapshot.files().get(name);
-        return file == null ? null : file.keys();
+        return file == null || FlagSources.isText(file) ? null : file.keys();
     }
 
     static <V> Set<String> different(Map<String, V> before, Map<String, V> after) {

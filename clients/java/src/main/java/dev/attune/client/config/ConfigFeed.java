@@ -143,6 +143,10 @@ final class ConfigFeed extends Stream {
         return role == SubscriptionRole.SUPERVISOR ? null : rejected;
     }
 
+    InstanceSpec instance() {
+        return instance;
+    }
+
     Reporter reporter() {
         return reporter;
     }
@@ -519,7 +523,7 @@ final class ConfigFeed extends Stream {
             if (whole)
                 pin = new SnapshotStore.Saved(
                         String.valueOf(session.clusterId()), next.receivedMillis(), next.toUpdate());
-            if (before.source() != ConfigSource.CENTRE && next.files().isEmpty()) warnOfNothing();
+            if (before.source() != ConfigSource.CENTRE && next.isEmpty()) warnOfNothing();
             applied.incrementAndGet();
             // A supervisor counts as answered when its decision is queued, and caches only what it has applied.
             if (role != SubscriptionRole.SUPERVISOR) {

@@ -6,6 +6,7 @@ import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.MergedKeys;
 import dev.attune.model.config.NewPlaceholders;
@@ -285,6 +286,11 @@ public final class ConfigSnapshot {
      */
     public Map<String, FileContent> files() {
         return files;
+    }
+
+    /** Returns whether the application has no file. The shared feature flags do not count. */
+    public boolean isEmpty() {
+        return files.keySet().stream().allMatch(FlagSources.SHARED_FILE::equals);
     }
 
     /** Returns the keys whose values contain a secret that the token may not read. {@link #keys} omits them. */

@@ -6,6 +6,7 @@ import dev.attune.model.config.ConfigCodec;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.ProfileFiles;
 import dev.attune.model.os.DirectorySync;
@@ -93,6 +94,7 @@ final class SnapshotStore {
         this.files = List.copyOf(files);
         Map<String, String> labels = new TreeMap<>(instance.labels());
         labels.remove(VERSION);
+        labels.remove(FlagSources.LABEL);
         labels.remove(ProfileFiles.LABEL);
         this.anyLabels = place() + hash(String.join("\n", files) + "\n\n" + instance.dataCentre(), 4) + "~";
         this.name = anyLabels + hash(labels.toString(), 4);

@@ -61,7 +61,7 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
         boolean missing = selection.file() != null
                 && selection.of(config.snapshot().files().keySet()).isEmpty();
         if (missing && !resource.isOptional()) throw new ConfigDataResourceNotFoundException(resource);
-        if (selection.file() == null && config.snapshot().files().isEmpty())
+        if (selection.file() == null && config.snapshot().isEmpty())
             log.warn("Application " + selection.application() + " has no files in environment "
                     + resource.connection().properties().environment() + ", so " + resource
                     + " imports nothing. Check spring.application.name and attune.environment.");

@@ -65,6 +65,8 @@ public final class AttuneConnection implements AutoCloseable {
 
     private volatile String application;
     private @Nullable AttuneClient client;
+    // The application whose subscription has the feature flags; empty for none.
+    private String flagApplication = "";
     private boolean closed;
     private boolean released;
     private volatile boolean starting;
@@ -212,9 +214,25 @@ public final class AttuneConnection implements AutoCloseable {
     }
 
     private InstanceSpec identify(String name) {
-        if (!isRestartable()) return InstanceIdentity.of(properties, name, defaultLabels, InstanceIdentity::defaultId);
-        return InstanceIdentity.of(properties, name, defaultLabels, this::reserveId)
-                .restartable();
+        InstanceSpec spec = isRestartable()
+                ? InstanceIdentity.of(properties, name, defaultLabels, this::reserveId)
+                        .restartable()
+                : InstanceIdentity.of(properties, name, defaultLabels, InstanceIdentity::defaultId);
+        if (!settings.readsFlags() || !name.equals(chooseFlagApplication())) return spec;
+        flagApplication = name;
+        return spec.readingFlags();
+    }
+
+    /** One subscription gets the flags, so that the process votes on them once. It is the one that reports the metrics. */
+    private String chooseFlagApplication() {
+        TreeSet<String> imported =
+                selections.stream().map(ImportSelection::application).collect(Collectors.toCollection(TreeSet::new));
+        return imported.isEmpty() || imported.contains(application) ? application : imported.first();
+    }
+
+    /** Returns the subscription that has the feature flags; empty without OpenFeature, or if they are turned off. */
+    public synchronized Optional<Config> findFlagConfig() {
+        return flagApplication.isEmpty() ? Optional.empty() : Optional.of(config(flagApplication));
     }
 
     /** A rollout recognizes a restarted instance by its id, so the id must not contain the process id. */

@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** All settings that are read once, at the first {@code attune:} import. */
@@ -11,18 +12,27 @@ record ImportSettings(
         AttuneProperties properties,
         AttuneSignalProperties signals,
         AttuneRestartProperties restart,
-        boolean observer) {
+        boolean observer,
+        boolean flags) {
+    private static final String OPENFEATURE = "dev.openfeature.sdk.OpenFeatureAPI";
+
     static ImportSettings bind(Binder binder) {
         return new ImportSettings(
                 AttuneProperties.bind(binder),
                 binder.bindOrCreate("attune.signals", AttuneSignalProperties.class),
                 binder.bindOrCreate("attune.restart", AttuneRestartProperties.class),
-                binder.bind("attune.observer", Boolean.class).orElse(false));
+                binder.bind("attune.observer", Boolean.class).orElse(false),
+                binder.bind("attune.flags.enabled", Boolean.class).orElse(true));
+    }
+
+    /** Returns whether the application evaluates feature flags. */
+    boolean readsFlags() {
+        return flags && ClassUtils.isPresent(OPENFEATURE, null);
     }
 
     /** Returns the values by property name, including the defaults. */
     Map<String, Object> flatten() {
-        Map<String, Object> values = new TreeMap<>(Map.of("attune.observer", observer));
+        Map<String, Object> values = new TreeMap<>(Map.of("attune.observer", observer, "attune.flags.enabled", flags));
         addFields("attune", properties, values);
         addFields("attune.signals", signals, values);
         addFields("attune.restart", restart, values);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class JsonMembers {
     private JsonMembers() {}
 
-    /** Returns the value at a path of member names as it is written, so that numbers keep their digits. */
+    /** Returns the value at a path of member names and indexes such as {@code [0]}, as it is written, so that numbers keep their digits. */
     public static Optional<String> read(Document file, List<String> path) {
         return find(file.text(), path, file.limits()).map(node -> file.text().substring(node.start, node.end));
     }
@@ -33,7 +33,7 @@ public final class JsonMembers {
         String key = String.join(".", path);
         JsonNode expected = file.tree().deepCopy();
         JsonNode parent = expected;
-        for (int i = 0; i < path.size() - 1; i++) parent = parent.path(path.get(i));
+        for (int i = 0; i < path.size() - 1; i++) parent = findChild(parent, path.get(i));
         if (path.isEmpty() || !(parent instanceof ObjectNode object))
             throw new NotEditableException(key, "is not in a JSON object");
         String name = path.get(path.size() - 1);
@@ -49,6 +49,12 @@ public final class JsonMembers {
         Document result = file.withContent(decoded.encoded(edited.replace("\n", lineEnd)));
         if (!result.tree().equals(expected)) throw new NotEditableException(key, "cannot be edited alone");
         return result;
+    }
+
+    private static JsonNode findChild(JsonNode parent, String name) {
+        return parent.isArray() && Splice.isIndex(name)
+                ? parent.path(Integer.parseInt(name.substring(1, name.length() - 1)))
+                : parent.path(name);
     }
 
     private static JsonNode parseValue(String json, ParseLimits limits) {

@@ -1,4 +1,4 @@
-/** Validation of feature flag files in flagd's format. */
+/** Reads, edits and validates feature flag files in flagd's format. */
 @NullMarked
 package dev.attune.config.flags;
 

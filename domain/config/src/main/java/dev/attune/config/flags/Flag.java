@@ -1,6 +1,7 @@
 package dev.attune.config.flags;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.attune.model.flags.RuleOperators;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

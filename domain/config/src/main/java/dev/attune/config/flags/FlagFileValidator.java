@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeType;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.record.JsonFactories;
+import dev.attune.model.flags.RuleOperators;
 import dev.attune.model.text.SpellChecker;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.attune.facades.openfeature;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
@@ -18,6 +17,7 @@ import dev.attune.facades.openfeature.wire.StringResponse;
 import dev.attune.http.Json;
 import dev.attune.http.grpc.GrpcCall;
 import dev.attune.http.grpc.GrpcMethod;
+import dev.attune.model.flags.FlagEvaluation;
 import io.vertx.core.http.HttpConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** flagd's evaluation service in both of its versions, independent of gRPC and Connect. */
@@ -40,11 +39,12 @@ final class EvaluationCalls {
     static final Event KEEP_ALIVE = Event.newBuilder().setType("keep_alive").build();
 
     private static final List<ValueType> TYPES = List.of(
-            new ValueType("Boolean", BooleanResponse.getDefaultInstance(), JsonNode::isBoolean, JsonNode::asBoolean),
-            new ValueType("String", StringResponse.getDefaultInstance(), JsonNode::isTextual, JsonNode::asText),
-            new ValueType("Float", FloatResponse.getDefaultInstance(), JsonNode::isNumber, JsonNode::asDouble),
-            new ValueType("Int", IntResponse.getDefaultInstance(), JsonNode::isNumber, JsonNode::asLong),
-            new ValueType("Object", ObjectResponse.getDefaultInstance(), JsonNode::isObject, Structs::of));
+            new ValueType("Boolean", BooleanResponse.getDefaultInstance(), Boolean.class, value -> value),
+            new ValueType("String", StringResponse.getDefaultInstance(), String.class, value -> value),
+            new ValueType(
+                    "Float", FloatResponse.getDefaultInstance(), Number.class, value -> ((Number) value).doubleValue()),
+            new ValueType("Int", IntResponse.getDefaultInstance(), Number.class, value -> ((Number) value).longValue()),
+            new ValueType("Object", ObjectResponse.getDefaultInstance(), Map.class, Structs::of));
 
     private final FlagFiles files;
 
@@ -63,8 +63,7 @@ final class EvaluationCalls {
             String path, Message prototype, BiFunction<FlagCaller, Message, CompletableFuture<Message>> handler) {}
 
     /** A flag type. The responses of all types have the same fields. */
-    private record ValueType(
-            String name, Message prototype, Predicate<JsonNode> matches, Function<JsonNode, Object> convert) {}
+    private record ValueType(String name, Message prototype, Class<?> javaType, Function<Object, Object> convert) {}
 
     EvaluationCalls(FlagFiles files) {
         this.files = files;
@@ -123,12 +122,12 @@ final class EvaluationCalls {
         if (result instanceof FlagEvaluation.Failure failure)
             throw new FlagRpcException(failure.code(), failure.details());
         FlagEvaluation.Value found = (FlagEvaluation.Value) result;
-        JsonNode value = found.value();
+        Object value = found.value();
         // Version 1 cannot omit the value, and its older providers would take a zero value for the flag's.
         if (value == null && service.equals(V1))
             throw new FlagRpcException(
                     FlagEvaluation.Code.FLAG_NOT_FOUND, "Flag " + name + " is disabled or has no default variant.");
-        if (value != null && !type.matches.test(value))
+        if (value != null && !type.javaType.isInstance(value))
             throw new FlagRpcException(
                     FlagEvaluation.Code.TYPE_MISMATCH, "Flag " + name + " has a value of another type.");
         Descriptor fields = type.prototype.getDescriptorForType();
@@ -143,7 +142,7 @@ final class EvaluationCalls {
     }
 
     private static Message resolveAll(FlagSet flags, ResolveAllRequest request) {
-        JsonNode context = Structs.toJson(request.getContext());
+        Map<String, ?> context = Structs.toJson(request.getContext());
         ResolveAllResponse.Builder response = ResolveAllResponse.newBuilder().setMetadata(Structs.of(flags.metadata()));
         flags.evaluateAll(context).forEach((name, result) -> {
             if (result instanceof FlagEvaluation.Value found && found.value() != null)
@@ -152,15 +151,15 @@ final class EvaluationCalls {
         return response.build();
     }
 
-    private static AnyFlag toAnyFlag(FlagEvaluation.Value found, JsonNode value) {
+    private static AnyFlag toAnyFlag(FlagEvaluation.Value found, Object value) {
         AnyFlag.Builder flag = AnyFlag.newBuilder()
                 .setReason(found.reason())
                 .setVariant(found.variant())
                 .setMetadata(Structs.of(found.metadata()));
-        if (value.isBoolean()) flag.setBoolValue(value.asBoolean());
-        else if (value.isNumber()) flag.setDoubleValue(value.asDouble());
-        else if (value.isObject()) flag.setObjectValue(Structs.of(value));
-        else if (value.isTextual()) flag.setStringValue(value.asText());
+        if (value instanceof Boolean truth) flag.setBoolValue(truth);
+        else if (value instanceof Number number) flag.setDoubleValue(number.doubleValue());
+        else if (value instanceof Map<?, ?>) flag.setObjectValue(Structs.of(value));
+        else if (value instanceof String text) flag.setStringValue(text);
         return flag.build();
     }
 

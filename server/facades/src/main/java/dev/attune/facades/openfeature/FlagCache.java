@@ -15,6 +15,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
+import dev.attune.model.flags.Bucketing;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -78,8 +79,8 @@ final class FlagCache {
                         "The parsed flag file needs more than " + share.idleLimit()
                                 + " bytes, this node's limit (derived from ATTUNE_HEAP).");
             FlagSet flags = FlagSet.parse(text, bucketing);
-            long bytes = Math.max((long) text.length() * WEIGHT, treeBytes + flags.copiedRuleBytes());
-            parsed = new Parsed(digest, flags, bytes + flags.estimateInheritedBytes());
+            long bytes = Math.max((long) text.length() * WEIGHT, treeBytes);
+            parsed = new Parsed(digest, flags, bytes + flags.estimateCompiledBytes());
             recent.put(digest, parsed);
             return parsed;
         }

@@ -1,6 +1,5 @@
 package dev.attune.facades.openfeature;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.facades.FollowedFiles;
 import dev.attune.facades.ListedInstance;
@@ -11,6 +10,8 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.flags.Bucketing;
+import dev.attune.model.flags.FlagEvaluation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +62,7 @@ final class FlagFiles {
     }
 
     /** Evaluates one of the caller's flags. If it is missing, the failure says where it was looked for. */
-    FlagEvaluation evaluate(FlagCaller caller, FlagSet flags, String name, JsonNode context) {
+    FlagEvaluation evaluate(FlagCaller caller, FlagSet flags, String name, Map<String, ?> context) {
         FlagEvaluation result = flags.evaluate(name, context);
         if (!(result instanceof FlagEvaluation.Failure failure) || failure.code() != FlagEvaluation.Code.FLAG_NOT_FOUND)
             return result;

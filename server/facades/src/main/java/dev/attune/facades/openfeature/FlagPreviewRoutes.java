@@ -3,7 +3,6 @@ package dev.attune.facades.openfeature;
 import static dev.attune.api.ApiValues.emptyToNull;
 import static java.util.Objects.requireNonNullElse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
 import dev.attune.api.flags.FlagPreviewRequest;
@@ -16,7 +15,11 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.model.Bytes;
+import dev.attune.model.flags.Bucketing;
+import dev.attune.model.flags.CompiledFlags;
+import dev.attune.model.flags.FlagEvaluation;
 import dev.attune.services.files.FileRequests;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Evaluates a flag of the content in the request, with the evaluator that serves OpenFeature clients. Reads and stores nothing. */
@@ -39,18 +42,20 @@ public final class FlagPreviewRoutes implements Routes {
         FlagPreviewRequest body = request.json(FlagPreviewRequest.class);
         if (body.text() == null || body.flag() == null)
             throw FileRequests.invalid("text, flag: missing (expected: both)");
-        JsonNode context = Json.tree(Bytes.utf8(requireNonNullElse(body.context(), "{}")));
-        if (!context.isObject()) throw FileRequests.invalid("context: not a JSON object");
+        Object context = Json.read(Bytes.utf8(requireNonNullElse(body.context(), "{}")), Object.class);
+        if (!(context instanceof Map<?, ?>)) throw FileRequests.invalid("context: not a JSON object");
         Bucketing bucketing =
                 FileRequests.checked(() -> Bucketing.parse(requireNonNullElse(body.bucketing(), "current")));
-        FlagEvaluation result =
-                FlagSet.parse(body.text(), bucketing, body.flag()::equals).evaluate(body.flag(), context);
+        FlagEvaluation result = FlagSet.parse(body.text(), bucketing, body.flag()::equals)
+                .evaluate(body.flag(), CompiledFlags.asObject(context));
         if (!(result instanceof FlagEvaluation.Value found))
             throw FileRequests.invalid(((FlagEvaluation.Failure) result).details());
-        JsonNode value = found.value();
+        Object value = found.value();
         return Reply.json(
                 200,
                 new FlagPreviewResponse(
-                        found.reason(), emptyToNull(found.variant()), value == null ? null : value.toString()));
+                        found.reason(),
+                        emptyToNull(found.variant()),
+                        value == null ? null : Json.write(value).toUtf8()));
     }
 }

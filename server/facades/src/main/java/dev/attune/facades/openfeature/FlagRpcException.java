@@ -5,6 +5,7 @@ import dev.attune.http.RpcStatus;
 import dev.attune.http.grpc.GrpcStatus;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.flags.FlagEvaluation;
 import java.util.Map;
 
 /** A failed evaluation in flagd's RPC service. Providers derive OpenFeature's error code from its status. */

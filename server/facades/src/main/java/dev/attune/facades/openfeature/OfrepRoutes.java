@@ -1,6 +1,5 @@
 package dev.attune.facades.openfeature;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.hash.Hashing;
@@ -15,8 +14,11 @@ import dev.attune.http.SseStream;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.flags.CompiledFlags;
+import dev.attune.model.flags.FlagEvaluation;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +68,7 @@ final class OfrepRoutes implements Routes {
 
     /** @param errorBody the start of the response to an invalid context */
     private CompletableFuture<Reply> evaluate(
-            Request request, ObjectNode errorBody, BiFunction<FlagSet, JsonNode, Reply> respond) {
+            Request request, ObjectNode errorBody, BiFunction<FlagSet, Map<String, ?>, Reply> respond) {
         return contexts.run(reserve -> {
             reserve.accept(Json.estimateTreeBytes(request.body()));
             return parseAndEvaluate(request, errorBody, respond);
@@ -74,8 +76,8 @@ final class OfrepRoutes implements Routes {
     }
 
     private CompletableFuture<Reply> parseAndEvaluate(
-            Request request, ObjectNode errorBody, BiFunction<FlagSet, JsonNode, Reply> respond) {
-        JsonNode context;
+            Request request, ObjectNode errorBody, BiFunction<FlagSet, Map<String, ?>, Reply> respond) {
+        Map<String, ?> context;
         try {
             context = parseContext(request.body());
         } catch (AttuneException e) {
@@ -88,12 +90,12 @@ final class OfrepRoutes implements Routes {
         return files.read(caller(request)).thenApply(flags -> respond.apply(flags, context));
     }
 
-    private static JsonNode parseContext(Bytes body) {
-        JsonNode request = body.isEmpty() ? Json.object() : Json.tree(body);
-        JsonNode context = request.hasNonNull("context") ? request.get("context") : Json.object();
-        if (!request.isObject() || !context.isObject())
+    private static Map<String, ?> parseContext(Bytes body) {
+        Object request = body.isEmpty() ? Map.of() : Json.read(body, Object.class);
+        Object context = CompiledFlags.asObject(request).get("context");
+        if (!(request instanceof Map<?, ?>) || !(context == null || context instanceof Map<?, ?>))
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "context: not an object");
-        return context;
+        return CompiledFlags.asObject(context);
     }
 
     private CompletableFuture<Reply> evaluateOne(Request request) {
@@ -114,11 +116,11 @@ final class OfrepRoutes implements Routes {
         ObjectNode json = Json.object().put("key", name);
         if (result instanceof FlagEvaluation.Failure failure) putError(json, failure.code(), failure.details());
         if (result instanceof FlagEvaluation.Value found) {
-            if (found.value() != null) json.set("value", found.value());
+            if (found.value() != null) json.putPOJO("value", found.value());
             json.put("reason", found.reason());
             if (!found.variant().isEmpty()) json.put("variant", found.variant());
         }
-        return json.set("metadata", result.metadata());
+        return json.putPOJO("metadata", result.metadata());
     }
 
     private CompletableFuture<Reply> evaluateAll(Request request) {
@@ -126,7 +128,7 @@ final class OfrepRoutes implements Routes {
             ObjectNode json = Json.object();
             ArrayNode results = json.putArray("flags");
             flags.evaluateAll(context).forEach((name, result) -> results.add(toJson(name, result)));
-            json.set("metadata", flags.metadata());
+            json.putPOJO("metadata", flags.metadata());
             String selector = URLEncoder.encode(caller(request).selector(), StandardCharsets.UTF_8);
             json.putArray("eventStreams")
                     .addObject()

@@ -12,6 +12,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.grpc.GrpcEndpoint;
 import dev.attune.http.grpc.GrpcMethod;
 import dev.attune.model.config.Names;
+import dev.attune.model.flags.Bucketing;
 import dev.attune.services.facade.ForeignProtocol;
 import dev.attune.services.facade.Services;
 import io.vertx.core.http.HttpServerRequest;

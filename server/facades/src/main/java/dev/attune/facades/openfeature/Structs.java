@@ -1,6 +1,5 @@
 package dev.attune.facades.openfeature;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Struct;
 import com.google.protobuf.util.JsonFormat;
@@ -8,25 +7,30 @@ import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.flags.CompiledFlags;
+import java.util.Map;
 
 /** Converts between JSON objects and Protobuf's {@code Struct}. */
 final class Structs {
     private Structs() {}
 
-    static Struct of(JsonNode object) {
+    static Struct of(Object object) {
         Struct.Builder struct = Struct.newBuilder();
         try {
-            JsonFormat.parser().merge(object.toString(), struct);
+            JsonFormat.parser().merge(Json.write(object).toUtf8(), struct);
         } catch (InvalidProtocolBufferException e) {
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "not a JSON object", e);
         }
         return struct.build();
     }
 
-    static JsonNode toJson(Struct context) {
+    static Map<String, ?> toJson(Struct context) {
         try {
-            return Json.tree(Bytes.utf8(
-                    JsonFormat.printer().omittingInsignificantWhitespace().print(context)));
+            return CompiledFlags.asObject(Json.read(
+                    Bytes.utf8(JsonFormat.printer()
+                            .omittingInsignificantWhitespace()
+                            .print(context)),
+                    Object.class));
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "context: not a JSON object", e);
         }

@@ -8,6 +8,7 @@ import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
+import dev.attune.model.flags.Bucketing;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Set;
@@ -58,7 +59,7 @@ final class FlagCacheTest {
         String rule = "{\"!\":".repeat(50) + "{\"$ref\":\"r\"}" + "}".repeat(50);
         String text = "{\"$evaluators\":{\"r\":{}},\"flags\":{\"f\":{\"targeting\":" + rule + "}}}";
 
-        assertThat(cache.parse(createFile(text)).bytes()).isGreaterThan(55L * text.length());
+        assertThat(cache.parse(createFile(text)).bytes()).isGreaterThan(45L * text.length());
         assertThatThrownBy(() -> cache.parse(createFile("[" + (rule + ",").repeat(150) + "1]")))
                 .hasMessageContaining("ATTUNE_HEAP");
     }

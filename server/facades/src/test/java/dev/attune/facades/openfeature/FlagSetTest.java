@@ -3,10 +3,11 @@ package dev.attune.facades.openfeature;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.attune.config.flags.RuleOperators;
-import dev.attune.http.Json;
+import dev.attune.model.flags.Bucketing;
+import dev.attune.model.flags.FlagEvaluation;
+import dev.attune.model.flags.RuleOperators;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -14,10 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class FlagSetTest {
-    private static final JsonNode ADA = Json.object()
-            .put("targetingKey", "ada")
-            .put("email", "ada@example.org")
-            .put("version", "v2.1.0");
+    private static final Map<String, ?> ADA =
+            Map.of("targetingKey", "ada", "email", "ada@example.org", "version", "v2.1.0");
 
     private static FlagSet parse(String content) {
         return FlagSet.parse(content, Bucketing.CURRENT);
@@ -123,7 +122,7 @@ final class FlagSetTest {
 
     private static long countEnabled(FlagSet flags) {
         return IntStream.range(0, 1_000)
-                .mapToObj(user -> flags.evaluate("new-ui", Json.object().put("targetingKey", "user-" + user)))
+                .mapToObj(user -> flags.evaluate("new-ui", Map.of("targetingKey", "user-" + user)))
                 .filter(result -> result instanceof FlagEvaluation.Value value
                         && value.variant().equals("on"))
                 .count();
@@ -144,14 +143,11 @@ final class FlagSetTest {
 
         int on = 0;
         for (int i = 0; i < 10_000; i++)
-            if (flags.evaluate("f", Json.object().put("targetingKey", "user-" + i))
-                            instanceof FlagEvaluation.Value value
+            if (flags.evaluate("f", Map.of("targetingKey", "user-" + i)) instanceof FlagEvaluation.Value value
                     && value.variant().equals("on")) on++;
 
         assertThat(on).isBetween(3_850, 4_150);
-        assertThat(flags.evaluate("f", Json.object()))
-                .as("nobody in particular")
-                .isInstanceOf(FlagEvaluation.Value.class);
+        assertThat(flags.evaluate("f", Map.of())).as("nobody in particular").isInstanceOf(FlagEvaluation.Value.class);
     }
 
     @Test

@@ -1,12 +1,10 @@
-package dev.attune.facades.openfeature;
+package dev.attune.model.flags;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.NullNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A version as flagd's {@code sem_ver} operator reads it. A leading {@code v} is allowed, and missing parts are zero.
@@ -22,26 +20,26 @@ record SemanticVersion(List<String> numbers, List<String> preRelease) {
             + "(?:-(" + IDENTIFIER + "(?:\\." + IDENTIFIER + ")*))?(?:\\+[0-9a-zA-Z-]++(?:\\.[0-9a-zA-Z-]++)*)?)?)?");
 
     /** Evaluates the operator. Returns null unless the arguments are a version, a comparison and a version. */
-    static JsonNode evaluate(List<JsonNode> arguments) {
-        if (arguments.size() != 3) return NullNode.instance;
+    static @Nullable Boolean evaluate(List<?> arguments) {
+        if (arguments.size() != 3) return null;
         SemanticVersion left = parse(arguments.get(0)).orElse(null);
         SemanticVersion right = parse(arguments.get(2)).orElse(null);
-        if (left == null || right == null) return NullNode.instance;
+        if (left == null || right == null) return null;
         int order = left.order(right);
-        return switch (arguments.get(1).asText()) {
-            case "=" -> BooleanNode.valueOf(order == 0);
-            case "!=" -> BooleanNode.valueOf(order != 0);
-            case "<" -> BooleanNode.valueOf(order < 0);
-            case "<=" -> BooleanNode.valueOf(order <= 0);
-            case ">" -> BooleanNode.valueOf(order > 0);
-            case ">=" -> BooleanNode.valueOf(order >= 0);
-            case "^" -> BooleanNode.valueOf(left.numbers.get(0).equals(right.numbers.get(0)));
-            case "~" -> BooleanNode.valueOf(left.numbers.subList(0, 2).equals(right.numbers.subList(0, 2)));
-            default -> NullNode.instance;
+        return switch (arguments.get(1) instanceof String comparison ? comparison : "") {
+            case "=" -> order == 0;
+            case "!=" -> order != 0;
+            case "<" -> order < 0;
+            case "<=" -> order <= 0;
+            case ">" -> order > 0;
+            case ">=" -> order >= 0;
+            case "^" -> left.numbers.get(0).equals(right.numbers.get(0));
+            case "~" -> left.numbers.subList(0, 2).equals(right.numbers.subList(0, 2));
+            default -> null;
         };
     }
 
-    private static Optional<SemanticVersion> parse(JsonNode value) {
+    private static Optional<SemanticVersion> parse(@Nullable Object value) {
         String text = RuleValues.toText(value).strip();
         Matcher parts = SYNTAX.matcher(text);
         if (text.length() > LENGTH_MAX || !parts.matches()) return Optional.empty();

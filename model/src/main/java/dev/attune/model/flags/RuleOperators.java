@@ -1,4 +1,4 @@
-package dev.attune.config.flags;
+package dev.attune.model.flags;
 
 import java.util.Collections;
 import java.util.Map;
@@ -44,7 +44,7 @@ public final class RuleOperators {
     }
 
     /** Returns the expected number of arguments, in words, if {@code count} is not allowed. */
-    static Optional<String> checkArity(String operator, int count) {
+    public static Optional<String> checkArity(String operator, int count) {
         Arity arity = ARITIES.get(operator);
         if (arity == null || (count >= arity.min && count <= arity.max)) return Optional.empty();
         if (arity.max == Integer.MAX_VALUE) return Optional.of("at least " + arity.min);

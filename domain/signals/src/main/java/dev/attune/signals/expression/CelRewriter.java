@@ -1,5 +1,6 @@
 package dev.attune.signals.expression;
 
+import dev.attune.model.text.DurationText;
 import dev.attune.signals.series.Selector;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,17 +123,10 @@ final class CelRewriter {
     }
 
     private double seconds(String unit, int unitAt) {
-        return switch (unit) {
-            case "" -> 1;
-            case "ms" -> 0.001;
-            case "s" -> 1;
-            case "m" -> 60;
-            case "h" -> 3_600;
-            case "d" -> 86_400;
-            default ->
-                throw new ExpressionException(
-                        text, unitAt, "unit: " + unit + " (expected: one of ms s m h d, or none)");
-        };
+        return DurationText.parse("1" + unit, "", "ms", "s", "m", "h", "d")
+                .map(duration -> duration.toMillis() / 1000.0)
+                .orElseThrow(() -> new ExpressionException(
+                        text, unitAt, "unit: " + unit + " (expected: one of ms s m h d, or none)"));
     }
 
     private void name() {

@@ -3,6 +3,8 @@ package dev.attune.signals.series;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Names;
+import dev.attune.model.text.DurationText;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -23,7 +25,6 @@ public record PromQlTemplate(String text) {
     private static final Pattern INSTANCE_MATCHER =
             Pattern.compile("\\w++\\s*=~\\s*([\"'`])[^\"'`$]*+\\$(?:canary|group|instances)\\b.*?\\1");
     private static final Pattern WINDOW = Pattern.compile("(?:\\[|\\boffset\\s)\\s*+(\\d[\\w.]*+)");
-    private static final Pattern DURATION_PART = Pattern.compile("(\\d++(?:\\.\\d++)?)(ms|[smhdwy]|)");
     private static final Set<String> SINGLE_NAMES = Set.of("env", "app");
 
     public PromQlTemplate {
@@ -75,25 +76,10 @@ public record PromQlTemplate(String text) {
     public long longestWindowMillis() {
         return WINDOW.matcher(text.replaceAll(STRING, ""))
                 .results()
-                .mapToLong(window -> (long) DURATION_PART
-                        .matcher(window.group(1))
-                        .results()
-                        .mapToDouble(part -> Double.parseDouble(part.group(1)) * measureUnitMillis(part.group(2)))
-                        .sum())
+                .flatMap(window -> DurationText.parse(window.group(1), "", "ms", "s", "m", "h", "d", "w", "y").stream())
+                .mapToLong(Duration::toMillis)
                 .max()
                 .orElse(0);
-    }
-
-    private static long measureUnitMillis(String unit) {
-        return switch (unit) {
-            case "ms" -> 1;
-            case "m" -> 60_000;
-            case "h" -> 3_600_000;
-            case "d" -> 86_400_000;
-            case "w" -> 7 * 86_400_000L;
-            case "y" -> 365 * 86_400_000L;
-            default -> 1_000;
-        };
     }
 
     /** Returns whether the query refers to the groups of a rollout, which only a guard has. */

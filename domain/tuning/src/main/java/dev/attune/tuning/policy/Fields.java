@@ -1,5 +1,6 @@
 package dev.attune.tuning.policy;
 
+import dev.attune.model.text.DurationText;
 import dev.attune.signals.expression.Expression;
 import dev.attune.signals.expression.ExpressionException;
 import dev.attune.signals.expression.Language;
@@ -136,19 +137,10 @@ final class Fields {
 
     static long duration(Node node, String name) {
         String text = text(node);
-        int digits = 0;
-        while (digits < text.length() && Character.isDigit(text.charAt(digits))) digits++;
-        long unit = switch (text.substring(digits)) {
-            case "ms" -> 1L;
-            case "s" -> 1_000L;
-            case "m" -> 60_000L;
-            case "h" -> 3_600_000L;
-            case "d" -> 86_400_000L;
-            default -> 0L;
-        };
-        if (unit == 0 || digits == 0 || digits > 6)
-            throw error(node, name + ": " + text + " (expected: a duration such as 30s, 2m, 1h, 1d)");
-        return Long.parseLong(text.substring(0, digits)) * unit;
+        return DurationText.parse(text, "ms", "s", "m", "h", "d")
+                .filter(duration -> text.matches("[0-9]{1,6}[a-z]+"))
+                .orElseThrow(() -> error(node, name + ": " + text + " (expected: a duration such as 30s, 2m, 1h, 1d)"))
+                .toMillis();
     }
 
     /** Reads an enum constant, written in lower case with hyphens. */

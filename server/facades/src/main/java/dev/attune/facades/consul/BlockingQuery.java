@@ -27,7 +27,7 @@ record BlockingQuery(long index, Duration timeout) {
                 .map(each -> ConsulParameters.parseIndex("index", each))
                 .orElse(0L);
         String wait = request.query("wait").orElse("");
-        Duration timeout = wait.isEmpty() ? Duration.ZERO : GoDuration.parse("wait", wait);
+        Duration timeout = wait.isEmpty() ? Duration.ZERO : ConsulParameters.parseDuration("wait", wait);
         if (timeout.isZero()) return new BlockingQuery(index, TIMEOUT_DEFAULT);
         return new BlockingQuery(index, timeout.compareTo(TIMEOUT_MAX) > 0 ? TIMEOUT_MAX : timeout);
     }

@@ -6,7 +6,9 @@ import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.text.DurationText;
 import dev.attune.services.keyspace.ReadLevel;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +67,7 @@ final class ConsulParameters {
     static ReadLevel parseReadLevel(Request request) {
         String ageMax = request.query("max_stale").orElse("");
         boolean limited =
-                !ageMax.isEmpty() && !GoDuration.parse("max_stale", ageMax).isZero();
+                !ageMax.isEmpty() && !parseDuration("max_stale", ageMax).isZero();
         return request.query("stale").isPresent() && !limited ? ReadLevel.STALE : ReadLevel.LINEARIZABLE;
     }
 
@@ -92,5 +94,12 @@ final class ConsulParameters {
     static void requireDefault(String what, Optional<String> value) {
         if (value.isPresent() && !List.of("", "default").contains(value.get()))
             throw ConsulReplies.invalid("Invalid " + what + " (expected: default)");
+    }
+
+    /** Reads a duration in Go's notation. {@code field} names it in the error. */
+    static Duration parseDuration(String field, String text) {
+        if (text.equals("0")) return Duration.ZERO;
+        return DurationText.parse(text, "ns", "us", "µs", "ms", "s", "m", "h")
+                .orElseThrow(() -> ConsulReplies.invalid("Invalid " + field + " (expected: 10s, 5m, 500ms)"));
     }
 }

@@ -45,7 +45,7 @@ record SessionSettings(String name, String node, Duration lockDelay, boolean del
     }
 
     private static Duration parseTtl(String ttl) {
-        return ttl.isEmpty() ? Duration.ZERO : GoDuration.parse("TTL", ttl);
+        return ttl.isEmpty() ? Duration.ZERO : ConsulParameters.parseDuration("TTL", ttl);
     }
 
     /** Reads a duration or a number of nanoseconds. As in Consul, an amount below 1,000 means seconds. */
@@ -53,7 +53,7 @@ record SessionSettings(String name, String node, Duration lockDelay, boolean del
         if (ConsulJson.isAbsent(field)) return LOCK_DELAY_DEFAULT;
         long nanos = field.canConvertToLong()
                 ? Math.max(0, field.asLong())
-                : GoDuration.parse("LockDelay", field.asText()).toNanos();
+                : ConsulParameters.parseDuration("LockDelay", field.asText()).toNanos();
         return nanos < 1_000 ? Duration.ofSeconds(nanos) : Duration.ofNanos(nanos);
     }
 

@@ -21,7 +21,7 @@ final class GoDurationTest {
             long nanos = duration.toNanos();
             for (String each :
                     List.of(text, nanos / 1_000_000 + "ms" + nanos / 1_000 % 1_000 + "us" + nanos % 1_000 + "ns"))
-                assertThat(GoDuration.parse("wait", each))
+                assertThat(ConsulParameters.parseDuration("wait", each))
                         .as("seed %d: %s", SEED, each)
                         .isEqualTo(duration);
         }
@@ -30,6 +30,7 @@ final class GoDurationTest {
     @Test
     void otherNotations_areRefused() {
         for (String text : List.of("", "5", "s", "-1s", "1S", "1 s", "1d", "1s1", "1s".repeat(100)))
-            assertThatThrownBy(() -> GoDuration.parse("wait", text)).hasMessageStartingWith("Invalid wait");
+            assertThatThrownBy(() -> ConsulParameters.parseDuration("wait", text))
+                    .hasMessageStartingWith("Invalid wait");
     }
 }

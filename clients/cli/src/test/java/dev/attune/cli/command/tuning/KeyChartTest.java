@@ -39,7 +39,8 @@ class KeyChartTest {
         assertThat(Durations.seconds("--for", "90s")).isEqualTo(90);
         assertThat(Durations.seconds("--for", "2h")).isEqualTo(7_200);
         assertThat(Durations.seconds("--for", "1d")).isEqualTo(86_400);
-        for (String wrong : List.of("", "5", "h", "-1h", "1w", "9999999s", "1.5h"))
+        assertThat(Durations.seconds("--for", "1h30m")).isEqualTo(5_400);
+        for (String wrong : List.of("", "5", "h", "-1h", "1w", "9999999d", "1.5s"))
             assertThatThrownBy(() -> Durations.seconds("--for", wrong))
                     .as(wrong)
                     .hasMessageContaining("expected: as in 90s, 10m, 2h or 1d");

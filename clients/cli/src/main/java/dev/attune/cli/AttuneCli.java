@@ -4,7 +4,6 @@ import dev.attune.cli.command.CommandTree;
 import dev.attune.cli.command.instances.ExecCommand;
 import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.ArgumentErrors;
-import dev.attune.cli.command.support.CodePageCheck;
 import dev.attune.cli.command.support.CommandContext;
 import dev.attune.cli.command.support.GlobalOptions;
 import dev.attune.cli.command.support.HelpLayout;
@@ -69,7 +68,6 @@ public final class AttuneCli {
     public static int run(
             String[] arguments, Terminal terminal, Map<String, String> environment, Path workingDirectory) {
         for (int i = 0; i < arguments.length; i++) {
-            CodePageCheck.warn(terminal, "argument " + (i + 1), arguments[i]);
             // Java substitutes U+FFFD for bytes that it cannot decode. Releasing that would lose the original text.
             if (arguments[i].indexOf('\uFFFD') < 0) continue;
             terminal.say("attune: argument " + (i + 1) + " has characters that cannot be read in this locale.\n"

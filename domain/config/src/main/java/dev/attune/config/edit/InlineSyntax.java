@@ -1,6 +1,5 @@
 package dev.attune.config.edit;
 
-import dev.attune.config.format.JsonComments;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -87,8 +86,9 @@ final class InlineSyntax {
         int at = from;
         while (true) {
             char c = text.charAt(at);
-            int next = c == '#' ? Splice.contentEnd(text, at) : JsonComments.findCommentEnd(text, at);
-            if (next > at) at = next;
+            int close = text.startsWith("/*", at) ? text.indexOf("*/", at + 2) : -1;
+            if (c == '#' || text.startsWith("//", at)) at = Splice.contentEnd(text, at);
+            else if (close > 0) at = close + 2;
             else if (c == ' ' || c == '\t' || (acrossLines && Character.isWhitespace(c))) at++;
             else return at;
         }

@@ -1,17 +1,14 @@
 package dev.attune.config.edit;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.attune.config.format.JsonComments;
+import dev.attune.config.format.JsonDocument;
 import dev.attune.config.format.ParseLimits;
-import dev.attune.config.record.JsonFactories;
 import java.io.IOException;
 import java.util.regex.Pattern;
 
 /** Edits JSON, with or without comments. */
 final class JsonEditor extends KeyEditor {
-    private static final JsonFactory FACTORY = JsonFactories.builder().build();
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
 
     private final InlineSyntax syntax;
@@ -19,7 +16,8 @@ final class JsonEditor extends KeyEditor {
     JsonEditor(String text, ParseLimits limits) {
         super(text, limits);
         syntax = new InlineSyntax(text, name -> output.quote(name) + ": ");
-        try (JsonParser parser = FACTORY.createParser(JsonComments.blank(text).toCharArray())) {
+        try (JsonParser parser = JsonDocument.LENIENT.createParser(
+                JsonDocument.blankComments(text).toCharArray())) {
             parser.nextToken();
             scan(parser, root);
         } catch (IOException e) {

@@ -71,8 +71,8 @@ public final class Document {
                 };
             }
             case JSON -> {
-                String json = Format.isFixed(file) ? text : JsonComments.blank(text);
-                parts = whole(JsonDocument.keys(json, limits));
+                String json = Format.isFixed(file) ? text : JsonDocument.blankComments(text);
+                parts = whole(JsonDocument.keys(json, !json.equals(text), limits));
                 structure = arrange -> Map.of("", arrange.apply(Trees.json(json)));
             }
             case TOML -> {

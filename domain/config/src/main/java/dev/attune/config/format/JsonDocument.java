@@ -8,12 +8,14 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import dev.attune.config.record.JsonFactories;
 import java.io.IOException;
 import java.util.Map;
+import java.util.regex.Pattern;
 
-/** JSON (RFC 8259), strict: no comments, no repeated names, nothing after the value. Numbers keep their spelling. */
-final class JsonDocument {
+/** JSON (RFC 8259) without repeated names, and with nothing after the value. Numbers keep their spelling. */
+public final class JsonDocument {
     private static final JsonFactory FACTORY = JsonFactories.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .disable(StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION)
@@ -24,11 +26,27 @@ final class JsonDocument {
                     .build())
             .build();
 
+    /** Also accepts trailing commas. */
+    public static final JsonFactory LENIENT =
+            FACTORY.rebuild().enable(JsonReadFeature.ALLOW_TRAILING_COMMA).build();
+
+    /** A string, a comment in group 1, or a comment that never ends. */
+    private static final Pattern TOKEN =
+            Pattern.compile("(?s)\"(?:[^\"\\\\]++|\\\\.)*+\"?|(//[^\r\n]*+|/\\*.*?\\*/)|/\\*.*");
+
     private JsonDocument() {}
 
-    static Map<String, String> keys(String text, ParseLimits limits) {
+    /** Replaces comments with spaces. The parser's own option refuses some stored comments, such as those with a form feed. */
+    public static String blankComments(String text) {
+        if (!text.contains("//") && !text.contains("/*")) return text;
+        return TOKEN.matcher(text)
+                .replaceAll(each -> each.start(1) < 0 ? "$0" : each.group().replaceAll("[^\r\n]", " "));
+    }
+
+    /** @param lenient whether the file had a comment, and so is meant for a parser that accepts trailing commas */
+    static Map<String, String> keys(String text, boolean lenient, ParseLimits limits) {
         FlatKeys keys = new FlatKeys(limits);
-        try (JsonParser parser = FACTORY.createParser(text)) {
+        try (JsonParser parser = (lenient ? LENIENT : FACTORY).createParser(text)) {
             JsonToken first = parser.nextToken();
             if (first == null) throw new InvalidDocumentException(1, 1, "empty (expected: a JSON value)");
 

@@ -5,11 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Rewrites a TOML 1.1 text for the parser, which implements TOML 1.0. It also adds an exponent to integers of 19 or more
- * digits, because the parser drops digits or the sign without one.
+ * Rewrites a TOML 1.1 text for the parser, which implements TOML 1.0, and limits its size. A parser of TOML 1.1 would
+ * change stored values, such as {@code 07:30} to {@code 07:30:00}.
  */
-public final class TomlRewriter {
-    private static final Pattern LONG_INTEGER = Pattern.compile("[+-]?[1-9](?:_?[0-9]){18,}+");
+final class TomlRewriter {
     private static final String MINUTES = "(?:[01]\\d|2[0-3]):[0-5]\\d";
     /** A time without seconds, or with a lowercase z. */
     private static final Pattern UNSUPPORTED_TIME = Pattern.compile("(?:\\d{4}-\\d\\d-\\d\\d[Tt ]" + MINUTES
@@ -25,7 +24,6 @@ public final class TomlRewriter {
     private int values;
     // At most this many tables and arrays: each bracket, and each dot in a key, can start one.
     private long containers;
-    private boolean usesVersion11;
 
     TomlRewriter(String given) {
         // The parser does not accept a lone carriage return as a line ending.
@@ -41,11 +39,6 @@ public final class TomlRewriter {
             previous = text.charAt(next);
         }
         out.append(text, copied, text.length());
-    }
-
-    /** Returns whether a valid text needs TOML 1.1. */
-    public static boolean usesVersion11(String text) {
-        return new TomlRewriter(text).usesVersion11;
     }
 
     /** Returns the text for the parser. */
@@ -105,7 +98,6 @@ public final class TomlRewriter {
             replace(at, time.end(), "'" + time.group() + "'");
             return time.end();
         }
-        if (LONG_INTEGER.matcher(text).region(at, end).matches()) replace(end, end, "e0");
         return end;
     }
 
@@ -138,7 +130,6 @@ public final class TomlRewriter {
 
     /** The replacement must be at least as long as the text that it replaces. */
     private void replace(int start, int end, String replacement) {
-        usesVersion11 |= text.substring(start, end).chars().anyMatch(c -> c != ' ' && c != '\t');
         out.append(text, copied, start).append(replacement);
         inserted.set(out.length() - (replacement.length() - (end - start)), out.length());
         copied = end;

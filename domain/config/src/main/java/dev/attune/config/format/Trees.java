@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.attune.config.record.JsonFactories;
 import dev.attune.model.config.KeyPath;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +20,7 @@ final class Trees {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final ObjectMapper JSON =
-            new ObjectMapper(JsonFactories.builder().build()).enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+            new ObjectMapper(JsonDocument.LENIENT.copy()).enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     private Trees() {}
 

@@ -27,9 +27,6 @@ final class TomlRewriterTest {
     @Test
     void syntaxOfVersion11_isReadAndEdited() {
         assertThat(read("a = 2026-01-02t03:04:05z").values()).containsExactly("2026-01-02t03:04:05z");
-        assertThat(TomlRewriter.usesVersion11(TEXT)).isTrue();
-        assertThat(TomlRewriter.usesVersion11("a = { b = [\n1234567890123456789,\n], c = 07:30:00 }"))
-                .isFalse();
         assertThat(read(TEXT).keys())
                 .isEqualTo(Map.of(
                         "db.at",

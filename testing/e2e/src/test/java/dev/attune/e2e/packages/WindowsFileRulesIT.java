@@ -62,9 +62,7 @@ final class WindowsFileRulesIT {
         }
 
         private static void useCli(InProcessCli cli) {
-            assertThat(cli.ok("title=????", "put", FILE)).contains("the input contains ??");
-            assertThat(cli.ok("", "set", FILE, "title", "??")).contains("contains ??");
-            assertThat(cli.ok("", "set", FILE, "title", "why?")).doesNotContain("warning");
+            cli.ok("title=shop", "put", FILE);
             assertThat(cli.refused("", "demo")).contains("demo needs Linux, macOS or WSL");
             cli.ok("", "token", "create", "orders", "--role", "reader", "--to", "orders.token");
             cli.ok("", "context", "set", "local", "--endpoints", cli.endpoints());

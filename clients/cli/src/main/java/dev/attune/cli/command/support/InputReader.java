@@ -6,7 +6,6 @@ import dev.attune.model.config.Digests;
 import dev.attune.model.text.TextFile;
 import dev.attune.model.text.UnreadableTextException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -22,7 +21,6 @@ public final class InputReader {
         byte[] bytes;
         if (source.equals("-")) {
             bytes = terminal.in().readNBytes(BYTES_MAX + 1);
-            CodePageCheck.warn(terminal, "the input", new String(bytes, StandardCharsets.ISO_8859_1));
         } else {
             Path path = workingDirectory.resolve(source);
             try (var in = Files.newInputStream(path)) {

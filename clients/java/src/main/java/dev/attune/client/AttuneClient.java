@@ -3,6 +3,7 @@ package dev.attune.client;
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigClient;
 import dev.attune.client.config.ConfigParticipant;
+import dev.attune.client.config.ConfigSubscriber;
 import dev.attune.client.config.Layers;
 import dev.attune.client.file.FileClient;
 import dev.attune.client.kv.KvClient;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * An application's connection to Attune. Create one per process and share it between threads. The client keeps one
  * connection to any reachable node. Its threads are daemon threads.
  */
-public final class AttuneClient implements AutoCloseable {
+public final class AttuneClient implements ConfigSubscriber, AutoCloseable {
     /** A start with an offline cache waits this long at most for attempts that neither succeed nor fail, such as a DNS lookup that hangs. */
     private static final Duration FIRST_CONNECTION_TIMEOUT = Duration.ofSeconds(15);
 
@@ -89,9 +90,7 @@ public final class AttuneClient implements AutoCloseable {
                         builder.token),
                 FIRST_CONNECTION_TIMEOUT,
                 Objects.requireNonNullElse(builder.startTimeout, START_TIMEOUT),
-                new ConfigClient.LongerWait(
-                        Objects.requireNonNullElse(builder.startTimeout, LONGER_START_TIMEOUT),
-                        builder.waitForSlowNodes));
+                Objects.requireNonNullElse(builder.startTimeout, LONGER_START_TIMEOUT));
         ticker = Ticker.start(session);
         goodbye = Goodbye.register(session);
     }
@@ -119,36 +118,24 @@ public final class AttuneClient implements AutoCloseable {
         return files;
     }
 
-    /**
-     * Reads the configuration of an application and subscribes to its updates.
-     *
-     * <p>Returns the current configuration as soon as a node responds. If no node can be reached,
-     * returns the offline cache of an earlier run. Without a cache, returns an empty configuration after the start
-     * timeout. {@link Config#source} reports which case applied.
-     *
-     * @param instance the identity of this process, and the application whose configuration it reads
-     * @param files file names, highest precedence first; none for all files of the application
-     */
+    @Override
     public Config config(InstanceSpec instance, String... files) {
-        return configs.open(instance, Arrays.asList(files));
+        return configs.config(instance, files);
     }
 
-    /**
-     * Subscribes like {@link #config}, but as an observer, such as a dashboard or a developer's laptop. An observer
-     * gets every update and is listed, but it never votes, nobody waits for it, and it reports nothing.
-     */
+    @Override
     public Config observe(InstanceSpec instance, String... files) {
-        return configs.observe(instance, Arrays.asList(files));
+        return configs.observe(instance, files);
     }
 
-    /**
-     * Subscribes like {@link #config}, but for an agent that applies the configuration to another process. Before this
-     * method returns, the participant prepares and applies the initial configuration, which comes from the server or
-     * the offline cache. If the participant rejects it, the returned configuration is empty and
-     * {@link Config#rejectedUpdate} has the reason. Do not call this method from a listener.
-     */
+    @Override
     public Config supervise(InstanceSpec instance, ConfigParticipant participant, String... files) {
-        return configs.supervise(instance, Arrays.asList(files), participant);
+        return configs.supervise(instance, participant, files);
+    }
+
+    /** Returns a subscriber for an application that can start without its configuration. It shares this client's connection. */
+    public ConfigSubscriber optional() {
+        return configs.optional();
     }
 
     /** Returns whether the client is connected to a responsive node. */
@@ -199,7 +186,6 @@ public final class AttuneClient implements AutoCloseable {
         private Duration signalInterval = Duration.ofSeconds(10);
         // Null for the defaults.
         private @Nullable Duration startTimeout;
-        private boolean waitForSlowNodes;
         private Duration callTimeout = Duration.ofSeconds(10);
         private Duration connectTimeout = Duration.ofSeconds(2);
 
@@ -267,15 +253,9 @@ public final class AttuneClient implements AutoCloseable {
             return this;
         }
 
-        /** Sets how long {@code config} waits for a node that is connected, or when there is no offline cache. The default is 5 seconds, or 30 without a cache if a node is catching up. */
+        /** Sets how long {@code config} waits for a node that is connected, or when there is no offline cache. The default is 5 seconds, or 30 without a cache if a node is catching up or slow. */
         public Builder startTimeout(Duration timeout) {
             startTimeout = timeout;
-            return this;
-        }
-
-        /** Sets whether a start without an offline cache waits up to 30 seconds for a slow node, unless {@link #startTimeout} is set. Use it if the application cannot run without its configuration. */
-        public Builder waitForSlowNodes(boolean waits) {
-            waitForSlowNodes = waits;
             return this;
         }
 

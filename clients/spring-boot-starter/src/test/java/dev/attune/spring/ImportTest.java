@@ -9,6 +9,7 @@ import dev.attune.testkit.AttuneExtension;
 import dev.attune.testkit.TestServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,6 +76,10 @@ class ImportTest {
     void missingFile_failsTheStart_unlessItIsOptional(TestServer server) throws Exception {
         server.put("test", "missing", "application.yaml", "a: 1\n");
         assertThatThrownBy(() -> app(server, "missing", Application.class, "spring.config.import=attune:nowhere.yaml"))
+                .isInstanceOf(AttuneImportException.class)
+                .hasMessageContaining("none of the files [nowhere.yaml]");
+        assertThatThrownBy(() ->
+                        app(server, "missing", Application.class, "spring.config.import=attune:,attune:nowhere.yaml"))
                 .isInstanceOf(ConfigDataResourceNotFoundException.class);
         try (ConfigurableApplicationContext context =
                 app(server, "missing", Application.class, "spring.config.import=optional:attune:later.yaml")) {
@@ -82,6 +87,18 @@ class ImportTest {
             server.put("test", "missing", "later.yaml", "later: here\n");
             Started.until(() -> "here".equals(context.getEnvironment().getProperty("later")));
         }
+    }
+
+    @Test
+    void applicationWithoutFiles_failsTheStart_unlessItImportsOnlyOthers(TestServer server) {
+        assertThatThrownBy(() -> app(server, "misspelled", Application.class))
+                .isInstanceOf(AttuneImportException.class)
+                .hasMessageContaining("no file for application misspelled in environment test");
+        server.put("test", "common", "common.yaml", "a: 1\n");
+        for (String imports : List.of("attune:common/", "optional:attune:,attune:common/"))
+            try (var context = app(server, "misspelled", Application.class, "spring.config.import=" + imports)) {
+                assertThat(context.getEnvironment().getProperty("a")).isEqualTo("1");
+            }
     }
 
     @Test

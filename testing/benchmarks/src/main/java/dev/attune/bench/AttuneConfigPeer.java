@@ -56,7 +56,8 @@ final class AttuneConfigPeer implements Peer {
     @Override
     public void watch(String key, Consumer<byte[]> changed, Consumer<Throwable> failed) {
         // The client closes its configs when it is closed.
-        Config config = client.config(InstanceSpec.of(UUID.randomUUID().toString(), ENVIRONMENT, toApplication(key)));
+        Config config = client.optional()
+                .config(InstanceSpec.of(UUID.randomUUID().toString(), ENVIRONMENT, toApplication(key)));
         var unused = config.onChange(change -> config.text(FILE).ifPresent(text -> changed.accept(text.toArray())));
     }
 

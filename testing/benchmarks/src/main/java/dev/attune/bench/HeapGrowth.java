@@ -82,7 +82,9 @@ public final class HeapGrowth implements Callable<Integer> {
                 .token(cluster.token())
                 .snapshotDirectory(null)
                 .build()) {
-            client.config(InstanceSpec.of("i" + number, "prod", application)).guard(change -> change.newValue("bad"));
+            client.optional()
+                    .config(InstanceSpec.of("i" + number, "prod", application))
+                    .guard(change -> change.newValue("bad"));
             if (api.send("PUT", path, "bad=" + number).statusCode() != 412)
                 throw new IOException("instance " + number + " has not voted");
             for (int i = 1; i < WRITES_PER_INSTANCE; i++) api.call("PUT", path, "size=" + number + i);

@@ -224,7 +224,7 @@ public final class SessionChurn implements AutoCloseable {
         Session session = new Session(options, connector, System::nanoTime, random);
         open.add(session);
         try (Config config = new ConfigClient(session, host, PATIENCE, PATIENCE)
-                .open(InstanceSpec.of(instance, "churn", "jobs"), List.of())) {
+                .config(InstanceSpec.of(instance, "churn", "jobs"))) {
             double millis = (System.nanoTime() - begun) / 1e6;
             String greeting = config.getString("greeting", "");
             if (!greeting.equals("hello")) throw new IllegalStateException(instance + " got \"" + greeting + '"');

@@ -152,9 +152,9 @@ public final class TestServer implements AutoCloseable {
         throw failure;
     }
 
-    /** Subscribes to the configuration of an application as instance {@code id}. */
+    /** Subscribes to the configuration of an application as instance {@code id}. The application needs no file yet. */
     public Config config(String id, String environment, String application) {
-        return client.config(InstanceSpec.of(id, environment, application));
+        return client.optional().config(InstanceSpec.of(id, environment, application));
     }
 
     /** Stops the server and deletes its data. */

@@ -39,7 +39,7 @@ public final class ProcessAgent implements ConfigParticipant {
     private final Set<String> warned = new HashSet<>();
     // The process whose exit ends the command; null during a restart.
     private volatile @Nullable Process watched;
-    private @Nullable Map<String, String> running;
+    private volatile @Nullable Map<String, String> running;
     private volatile long startedNanos;
     private volatile Consumer<Throwable> failureReporter = failure -> {};
     // The result of the restart that gave the running process its variables.
@@ -49,12 +49,14 @@ public final class ProcessAgent implements ConfigParticipant {
      * How changes are applied.
      *
      * @param prefix of all variable names
+     * @param optional whether the program may start without the variables of a file that cannot be read
      * @param restart whether a change restarts the program
      * @param signal sent on a change if the program is not restarted; null for none
      * @param splay the longest random delay before a change is applied
      */
     public record Settings(
             String prefix,
+            boolean optional,
             boolean restart,
             @Nullable String signal,
             Duration splay,
@@ -99,6 +101,20 @@ public final class ProcessAgent implements ConfigParticipant {
                 new ProgramFailure(settings.verifier.describeExit(process).detail()));
     }
 
+    /** Starts the program without variables, unless a configuration has started it in the meantime. */
+    public synchronized void startUnconfigured() {
+        try {
+            if (running == null && !exitCode.isDone()) watch(start(Map.of()), Map.of());
+        } catch (IOException e) {
+            giveUp(e);
+        }
+    }
+
+    private void giveUp(IOException failure) {
+        log.accept("attune: " + failure.getMessage());
+        exitCode.complete(failure instanceof SupervisedProcess.NotStarted missing ? missing.exit() : 1);
+    }
+
     @Override
     public Optional<String> prepare(ConfigChange change) {
         VariableSources sources = VariableSources.of(change.after(), files);
@@ -113,11 +129,11 @@ public final class ProcessAgent implements ConfigParticipant {
         return refusal;
     }
 
-    /** A restart must not drop the variables of a file that was valid before. */
+    /** Even if the configuration is optional, a restart must not drop the variables of a file that was valid before. */
     private Optional<String> findBrokenDotenv(ConfigChange change, VariableSources sources) {
         return sources.unreadable().stream()
-                .filter(file ->
-                        VariableSources.of(change.before(), files).dotenv().containsKey(file))
+                .filter(file -> !settings.optional
+                        || VariableSources.of(change.before(), files).dotenv().containsKey(file))
                 .findFirst()
                 .map(VariableSources::describeUnreadable);
     }
@@ -132,8 +148,7 @@ public final class ProcessAgent implements ConfigParticipant {
         try {
             failure = update(variables.values());
         } catch (IOException e) {
-            log.accept("attune: " + e.getMessage());
-            exitCode.complete(e instanceof SupervisedProcess.NotStarted missing ? missing.exit() : 1);
+            giveUp(e);
             failure = Optional.of(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -182,7 +197,8 @@ public final class ProcessAgent implements ConfigParticipant {
                 name, KeyStatus.Effect.RESTART_REQUIRED, "the environment of a running process cannot change");
     }
 
-    private Optional<String> update(Map<String, String> variables) throws IOException, InterruptedException {
+    private synchronized Optional<String> update(Map<String, String> variables)
+            throws IOException, InterruptedException {
         Map<String, String> previous = running;
         if (exitCode.isDone()) return Optional.of(program.name() + " has exited");
         if (previous == null) return startFirst(variables);

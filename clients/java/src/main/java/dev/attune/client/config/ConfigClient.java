@@ -1,12 +1,15 @@
 package dev.attune.client.config;
 
 import dev.attune.client.session.Session;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.InstanceSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -16,7 +19,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Opens subscriptions. Internal: applications use {@code AttuneClient}. */
-public final class ConfigClient {
+public final class ConfigClient implements ConfigSubscriber {
     /** The time after which other nodes are tried if the connected node does not respond. */
     private static final Duration HURRY = Duration.ofMillis(100);
 
@@ -24,20 +27,14 @@ public final class ConfigClient {
 
     private static final System.Logger LOG = System.getLogger(ConfigClient.class.getName());
 
-    private final AtomicBoolean warnedOfCache = new AtomicBoolean();
-    private final DryRunLimiter dryRuns = new DryRunLimiter(System::nanoTime);
+    private final AtomicBoolean warnedOfCache;
+    private final DryRunLimiter dryRuns;
     private final Session session;
     private final Host host;
     private final Duration patience;
     private final Duration startTimeout;
-    private final LongerWait longer;
-
-    /**
-     * The wait of a start without an offline cache, if a node is catching up.
-     *
-     * @param forSlowNodes whether it also applies while a node is slow
-     */
-    public record LongerWait(Duration timeout, boolean forSlowNodes) {}
+    private final Duration longerTimeout;
+    private final boolean required;
 
     /**
      * The resources that a client shares with its subscriptions.
@@ -81,32 +78,56 @@ public final class ConfigClient {
      */
     @SuppressWarnings("exports")
     public ConfigClient(Session session, Host host, Duration patience, Duration startTimeout) {
-        this(session, host, patience, startTimeout, new LongerWait(startTimeout, false));
+        this(session, host, patience, startTimeout, startTimeout);
     }
 
-    /** Creates a client whose starts can outlast {@code startTimeout}. */
+    /**
+     * Creates a client whose starts can outlast {@code startTimeout}.
+     *
+     * @param longerTimeout how long a start without an offline cache waits for a node that is catching up, or for a slow
+     *     one unless the configuration is optional
+     */
     @SuppressWarnings("exports")
-    public ConfigClient(Session session, Host host, Duration patience, Duration startTimeout, LongerWait longer) {
-        this.longer = longer;
+    public ConfigClient(Session session, Host host, Duration patience, Duration startTimeout, Duration longerTimeout) {
+        this.warnedOfCache = new AtomicBoolean();
+        this.dryRuns = new DryRunLimiter(System::nanoTime);
+        this.longerTimeout = longerTimeout;
+        this.required = true;
         this.session = session;
         this.host = host;
         this.patience = patience;
         this.startTimeout = startTimeout;
     }
 
-    /** Subscribes. Returns the current configuration, or else the offline cache, or else an empty configuration. */
-    public Config open(InstanceSpec instance, List<String> files) {
-        return open(instance, files, SubscriptionRole.INSTANCE, null);
+    private ConfigClient(ConfigClient shared) {
+        this.warnedOfCache = shared.warnedOfCache;
+        this.dryRuns = shared.dryRuns;
+        this.longerTimeout = shared.longerTimeout;
+        this.required = false;
+        this.session = shared.session;
+        this.host = shared.host;
+        this.patience = shared.patience;
+        this.startTimeout = shared.startTimeout;
     }
 
-    /** Subscribes without voting or reporting. */
-    public Config observe(InstanceSpec instance, List<String> files) {
-        return open(instance, files, SubscriptionRole.OBSERVER, null);
+    /** Returns a subscriber on the same session whose subscriptions may start without a configuration. */
+    public ConfigSubscriber optional() {
+        return new ConfigClient(this);
     }
 
-    /** Subscribes, and returns when {@code participant} has applied or vetoed the first snapshot, if there is one. */
-    public Config supervise(InstanceSpec instance, List<String> files, ConfigParticipant participant) {
-        Config config = open(instance, files, SubscriptionRole.SUPERVISOR, participant);
+    @Override
+    public Config config(InstanceSpec instance, String... files) {
+        return open(instance, List.of(files), SubscriptionRole.INSTANCE, null);
+    }
+
+    @Override
+    public Config observe(InstanceSpec instance, String... files) {
+        return open(instance, List.of(files), SubscriptionRole.OBSERVER, null);
+    }
+
+    @Override
+    public Config supervise(InstanceSpec instance, ConfigParticipant participant, String... files) {
+        Config config = open(instance, List.of(files), SubscriptionRole.SUPERVISOR, participant);
         CompletableFuture.runAsync(() -> {}, host.listeners()).join();
         return config;
     }
@@ -122,16 +143,19 @@ public final class ConfigClient {
         ConfigFeed feed = new ConfigFeed(
                 session,
                 instance,
-                List.copyOf(files),
+                files,
                 new ConfigFeed.Resources(
                         host.listeners(), host.disk(), clock, writable, host.layers(), host.signalInterval(), dryRuns),
                 role);
+        if (required) feed.requireFiles();
         if (participant != null) {
             feed.reporter().usage().recordUntrackedAccess();
             feed.participate(participant);
         }
         Optional<SnapshotStore.Saved> copy =
                 store == null ? Optional.empty() : store.load().map(starts::select);
+        // A cache without files is no configuration either.
+        if (required) copy = copy.filter(saved -> !feed.lacksFiles(saved.state()));
         copy.ifPresent(feed::pin);
         session.preferDataCenter(instance.dataCenter());
         session.open(feed);
@@ -140,10 +164,20 @@ public final class ConfigClient {
             if (!answered) session.hurry();
             answered = answered || (copy.isPresent() ? awaitWhileReachable(feed) : awaitWithoutCache(feed, begun));
             if (!answered) feed.useLocalCopy();
-            if (!answered && copy.isEmpty() && role == SubscriptionRole.INSTANCE) warnOfEmpty(instance);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             feed.useLocalCopy();
+        }
+        if (!feed.hasSnapshot()) {
+            AttuneException cause = Objects.requireNonNullElseGet(feed.failure(), this::describeSilence);
+            if (required) {
+                feed.close();
+                throw new MissingConfigException(instance, cause);
+            }
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the configuration of " + instance.environment() + "/" + instance.application() + " is empty: "
+                            + cause.getMessage());
         }
         return new Config(feed, clock, starts);
     }
@@ -152,18 +186,15 @@ public final class ConfigClient {
         boolean catchingUp = false;
         while (!feed.answered().await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
             catchingUp |= session.isNodeCatchingUp();
-            boolean promising = catchingUp || (longer.forSlowNodes() && session.mayBeSlow());
-            if (System.nanoTime() - begun >= (promising ? longer.timeout() : startTimeout).toNanos()) return false;
+            boolean promising = catchingUp || (required && session.mayBeSlow());
+            if (System.nanoTime() - begun >= (promising ? longerTimeout : startTimeout).toNanos()) return false;
         }
         return true;
     }
 
-    private void warnOfEmpty(InstanceSpec instance) {
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "the configuration of " + instance.environment() + "/" + instance.application()
-                        + " is empty until a node responds, because there is no offline cache (" + session.trouble()
-                        + ")");
+    private AttuneException describeSilence() {
+        return new AttuneException(
+                ErrorCode.UNAVAILABLE, "no node answers (" + session.trouble() + "), and there is no offline cache");
     }
 
     /** Returns whether the server has responded. Failed attempts end the wait; the time that a slow JVM needs to connect does not. */

@@ -6,6 +6,7 @@ import dev.attune.client.signal.Signals;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.rollout.Answer;
@@ -63,6 +64,7 @@ final class ConfigFeed extends Stream {
     private volatile long failedNanos;
     private volatile SnapshotStore.@Nullable Saved pin;
     private boolean alarmed;
+    private volatile boolean needsFiles;
     private volatile boolean closed;
     // Whether the process shuts down, and only observes meanwhile.
     private volatile boolean draining;
@@ -231,6 +233,31 @@ final class ConfigFeed extends Stream {
         return current;
     }
 
+    /** Makes a first snapshot without files a failure, which no participant sees and no offline cache stores. */
+    void requireFiles() {
+        needsFiles = true;
+    }
+
+    /** The shared flags reach a misspelled application too, so they suffice only for a subscription to nothing but flags. */
+    boolean lacksFiles(ConfigUpdate state) {
+        boolean onlyFlags = files.equals(List.of(FlagSources.FILE));
+        return state.files().stream()
+                .noneMatch(each -> onlyFlags || !each.file().equals(FlagSources.SHARED_FILE));
+    }
+
+    /** Such an update is refused, and the offline cache is used. */
+    private boolean isBehindCache(ConfigUpdate update) {
+        SnapshotStore.Saved known = pin;
+        return known != null
+                && known.clusterId().equals(clusterId())
+                && update.revision() < known.state().revision();
+    }
+
+    /** Returns whether there is a snapshot to start with. A supervisor may still reject it. */
+    boolean hasSnapshot() {
+        return (role == SubscriptionRole.SUPERVISOR ? offered : current).source() != ConfigSource.NONE;
+    }
+
     CountDownLatch answered() {
         return answered;
     }
@@ -332,7 +359,13 @@ final class ConfigFeed extends Stream {
         failure = null;
         ConfigSnapshot previous = offered;
         int bytes = config.encoded().size();
-        ConfigSnapshot next = accept(decoder.readUpdate(config), config.header());
+        ConfigUpdate update = decoder.readUpdate(config);
+        if (needsFiles && previous.source() == ConfigSource.NONE && lacksFiles(update) && !isBehindCache(update)) {
+            failure = new AttuneException(ErrorCode.NOT_FOUND, describeNoFiles());
+            answered.countDown();
+            return;
+        }
+        ConfigSnapshot next = accept(update, config.header());
         if (next == null) {
             decoder.processed(bytes);
             return;
@@ -523,7 +556,8 @@ final class ConfigFeed extends Stream {
             if (whole)
                 pin = new SnapshotStore.Saved(
                         String.valueOf(session.clusterId()), next.receivedMillis(), next.toUpdate());
-            if (before.source() != ConfigSource.CENTRE && next.isEmpty()) warnOfNothing();
+            if (before.source() != ConfigSource.CENTRE && next.isEmpty())
+                LOG.log(System.Logger.Level.WARNING, describeNoFiles());
             applied.incrementAndGet();
             // A supervisor counts as answered when its decision is queued, and caches only what it has applied.
             if (role != SubscriptionRole.SUPERVISOR) {
@@ -534,13 +568,11 @@ final class ConfigFeed extends Stream {
         return new Notification(new ConfigChange(before, next), back, generation);
     }
 
-    /** Logs a warning, because a misspelled name looks like an application that has no configuration yet. */
-    private void warnOfNothing() {
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "the server has " + (files.isEmpty() ? "no file" : "none of the files " + files) + " for application "
-                        + instance.application() + " in environment " + instance.environment()
-                        + "; if there should be some, check both names");
+    /** A misspelled name looks like an application that has no configuration yet. */
+    private String describeNoFiles() {
+        return "the server has " + (files.isEmpty() ? "no file" : "none of the files " + files) + " for application "
+                + instance.application() + " in environment " + instance.environment()
+                + "; check these names, or store a first file with 'attune put'";
     }
 
     /**
@@ -658,9 +690,8 @@ final class ConfigFeed extends Stream {
         AttuneException previous = failure;
         if (previous == null) failedNanos = session.nanoTime();
         failure = new AttuneException(frame.code(), frame.message());
-        // The commands that observe or supervise report a failed start themselves.
-        boolean reported =
-                answered.getCount() > 0 && (role == SubscriptionRole.OBSERVER || role == SubscriptionRole.SUPERVISOR);
+        // A start that is still waiting reports the failure itself.
+        boolean reported = answered.getCount() > 0 && (needsFiles ? !hasSnapshot() : role != SubscriptionRole.INSTANCE);
         answered.countDown();
         if (!reported && (previous == null || previous.code() != frame.code()))
             LOG.log(System.Logger.Level.ERROR, "subscription ended: " + frame.code() + ": " + frame.message());

@@ -48,7 +48,9 @@ public final class InMemoryConfig implements AutoCloseable {
         session.tick();
         Executor caller = new InTurn();
         ConfigClient.Host host = new ConfigClient.Host(caller, caller, null, Layers.NONE, SIGNAL_INTERVAL, () -> null);
-        config = new ConfigClient(session, host, Duration.ZERO, Duration.ZERO).open(instance.readingFlags(), List.of());
+        config = new ConfigClient(session, host, Duration.ZERO, Duration.ZERO)
+                .optional()
+                .config(instance.readingFlags());
     }
 
     /** Returns the configuration for the code under test. */

@@ -1,10 +1,12 @@
 package dev.attune.client.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.client.config.ConfigClient;
 import dev.attune.client.config.ConfigSource;
 import dev.attune.client.config.Layers;
+import dev.attune.client.config.MissingConfigException;
 import dev.attune.client.websocket.Dial;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.session.SessionProtocol;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,7 +39,7 @@ final class StartWaitTest {
     }
 
     @Test
-    void slowNode_isAwaitedOnlyOnRequest() throws Exception {
+    void slowNode_isAwaitedUnlessTheConfigurationIsOptional() throws Exception {
         members.overloaded.add(NODE);
         failRepeatedly(session);
 
@@ -59,7 +62,9 @@ final class StartWaitTest {
         members.dead.add(NODE);
         failRepeatedly(session);
 
-        assertThat(start(true)).isEqualTo(ConfigSource.NONE);
+        assertThatThrownBy(() -> start(true))
+                .isInstanceOf(MissingConfigException.class)
+                .hasMessageContainingAll("prod/orders", "no node answers", "no offline cache", "client.optional()");
     }
 
     private void failRepeatedly(Session failing) {
@@ -69,8 +74,8 @@ final class StartWaitTest {
         }
     }
 
-    private void assertWaits(boolean forSlowNodes) throws InterruptedException {
-        Thread starting = new Thread(() -> start(forSlowNodes));
+    private void assertWaits(boolean required) throws InterruptedException {
+        Thread starting = new Thread(new FutureTask<>(() -> start(required)));
         starting.start();
         starting.join(500);
         assertThat(starting.isAlive()).isTrue();
@@ -78,12 +83,12 @@ final class StartWaitTest {
         starting.join();
     }
 
-    private ConfigSource start(boolean forSlowNodes) {
+    private ConfigSource start(boolean required) {
         var host = new ConfigClient.Host(
                 Runnable::run, Runnable::run, null, Layers.NONE, Duration.ofSeconds(10), () -> null);
-        var longer = new ConfigClient.LongerWait(Duration.ofHours(1), forSlowNodes);
-        return new ConfigClient(session, host, Duration.ZERO, Duration.ZERO, longer)
-                .open(InstanceSpec.of("a", "prod", "orders"), List.of())
+        var client = new ConfigClient(session, host, Duration.ZERO, Duration.ZERO, Duration.ofHours(1));
+        return (required ? client : client.optional())
+                .config(InstanceSpec.of("a", "prod", "orders"))
                 .source();
     }
 }

@@ -2,6 +2,7 @@ package dev.attune.spring.source;
 
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigSource;
+import dev.attune.client.config.MissingConfigException;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ProfileFiles;
@@ -46,9 +47,20 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
 
     private void await(AttuneConfigDataResource resource) {
         ImportSelection selection = resource.selection();
-        Config config = resource.connection().config(selection.application());
+        Config config;
+        try {
+            config = resource.connection().config(selection.application());
+        } catch (MissingConfigException e) {
+            throw refuseStart(resource, e.code(), e.reason());
+        }
         if (config.source() == ConfigSource.NONE) {
-            nothing(resource, config);
+            String why = describeFailure(resource.connection(), config);
+            if (!resource.isOptional())
+                throw refuseStart(
+                        resource, config.failure().map(AttuneException::code).orElse(ErrorCode.UNAVAILABLE), why);
+            if (selection.profile() == null)
+                log.warn(
+                        resource + " was not read: " + why + "; the application starts with its bundled configuration");
             return;
         }
         // Variants for profiles may be missing, and were logged together with the plain files.
@@ -72,35 +84,28 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
             log.info("files of " + selection.application() + " that are read only when a profile is active: " + others);
     }
 
-    private void nothing(AttuneConfigDataResource resource, Config config) {
-        AttuneConnection connection = resource.connection();
-        String why = describeFailure(connection, config);
-        if (!resource.isOptional())
-            throw new AttuneImportException(
-                    resource.selection().withoutProfile().sourceName() + " could not be read from "
-                            + connection.properties().endpoints().stream()
-                                    .map(UrlCredentials::hideInAddress)
-                                    .toList() + ": " + why,
-                    advise(resource, config)
-                            + " To let the application start without Attune, import optional:attune: instead. In a test, set attune.enabled=false."
-                            + " The import may not see such a setting in the file of a profile. "
-                            + LateSettingsChecker.REMEDY);
-        if (resource.selection().profile() == null)
-            log.warn(resource + " was not read: " + why + "; the application starts with its bundled configuration");
+    private static AttuneImportException refuseStart(AttuneConfigDataResource resource, ErrorCode code, String why) {
+        return new AttuneImportException(
+                resource.selection().withoutProfile().sourceName() + " could not be read from "
+                        + resource.connection().properties().endpoints().stream()
+                                .map(UrlCredentials::hideInAddress)
+                                .toList()
+                        + ": " + code + ": " + why,
+                advise(resource, code)
+                        + " To let the application start without it, put optional: before the import, as in optional:attune:.");
     }
 
     private static String describeFailure(AttuneConnection connection, Config config) {
         return config.failure()
-                .map(failure -> failure.code() + ": " + failure.getMessage())
+                .map(AttuneException::getMessage)
                 .orElseGet(() -> "no node answers (" + connection.client().connectionStatus() + ")");
     }
 
-    private static String advise(AttuneConfigDataResource resource, Config config) {
+    private static String advise(AttuneConfigDataResource resource, ErrorCode code) {
         AttuneConnection connection = resource.connection();
         if (connection.client().refusal().isPresent()) return "Set attune.token or attune.token-file to a valid token.";
-        ErrorCode code = config.failure().map(AttuneException::code).orElse(ErrorCode.UNAVAILABLE);
         if (code == ErrorCode.NOT_FOUND || code == ErrorCode.PERMISSION_DENIED)
-            return "Check that the token, or the pod's service account, may read "
+            return "Check the import, spring.application.name and attune.environment, and that the token, or the pod's service account, may read "
                     + connection.properties().environment() + "/"
                     + resource.selection().application() + ".";
         return "Check attune.endpoints, attune.token and attune.environment, and that a node is running.";

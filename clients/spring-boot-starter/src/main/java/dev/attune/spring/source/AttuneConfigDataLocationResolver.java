@@ -37,7 +37,6 @@ final class AttuneConfigDataLocationResolver implements ConfigDataLocationResolv
         // Spring Boot resolves it again after it has read them.
         if (missing(open, location) != null) return List.of();
         connection = open;
-        if (!location.isOptional()) open.markMandatory();
         return List.of(new AttuneConfigDataResource(open, selection(open, location), location.isOptional()));
     }
 
@@ -52,7 +51,6 @@ final class AttuneConfigDataLocationResolver implements ConfigDataLocationResolv
         }
         connection = open;
         if (!open.properties().enabled()) return List.of();
-        if (!location.isOptional()) open.markMandatory();
         ImportSelection plain = selection(open, location);
         List<AttuneConfigDataResource> all = new ArrayList<>();
         for (String profile : profiles)

@@ -14,6 +14,8 @@ final class AttuneConfigDataResource extends ConfigDataResource {
         this.selection = selection;
         this.optional = optional;
         connection.include(selection);
+        // A test may publish its first file after the start.
+        if (!optional && !Launch.isSpringTest()) connection.require(selection.application());
     }
 
     AttuneConnection connection() {

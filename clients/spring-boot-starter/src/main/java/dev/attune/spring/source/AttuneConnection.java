@@ -5,6 +5,7 @@ import dev.attune.client.HostIdentity;
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigChange;
 import dev.attune.client.config.ConfigSnapshot;
+import dev.attune.client.config.ConfigSubscriber;
 import dev.attune.client.config.KeptKeys;
 import dev.attune.client.signal.Signals;
 import dev.attune.model.config.FileContent;
@@ -61,6 +62,7 @@ public final class AttuneConnection implements AutoCloseable {
 
     private final Set<ImportSelection> selections = new HashSet<>();
     private final Map<String, ConfigSnapshot> active = new ConcurrentHashMap<>();
+    private final Set<String> required = ConcurrentHashMap.newKeySet();
     private final KeyReadLog reads = new KeyReadLog();
 
     private volatile String application;
@@ -70,7 +72,6 @@ public final class AttuneConnection implements AutoCloseable {
     private boolean closed;
     private boolean released;
     private volatile boolean starting;
-    private volatile boolean mandatory;
     private volatile boolean hasStartTimeout;
     private HostIdentity.@Nullable Reservation stableId;
 
@@ -176,7 +177,6 @@ public final class AttuneConnection implements AutoCloseable {
         AttuneClient.Builder builder = AttuneClient.builder();
         try {
             builder.endpoints(properties.endpoints())
-                    .waitForSlowNodes(mandatory)
                     .signalInterval(settings.signals().interval());
             if (hasStartTimeout) builder.startTimeout(properties.start().timeout());
             String token = properties.token();
@@ -204,8 +204,9 @@ public final class AttuneConnection implements AutoCloseable {
         if (open == null || !open.files().equals(files)) {
             if (open != null) open.config().close();
             String[] names = files.toArray(new String[0]);
+            ConfigSubscriber subscriber = required.contains(name) ? client() : client().optional();
             Config config =
-                    isObserver() ? client().observe(identify(name), names) : client().config(identify(name), names);
+                    isObserver() ? subscriber.observe(identify(name), names) : subscriber.config(identify(name), names);
             open = new Subscription(config, config.hold(), files);
             if (released) open.hold().close();
             subscriptions.put(name, open);
@@ -259,9 +260,9 @@ public final class AttuneConnection implements AutoCloseable {
         return settings.restart();
     }
 
-    /** Records that the start fails without a configuration. */
-    void markMandatory() {
-        mandatory = true;
+    /** Records that the start fails without the configuration of an application. */
+    void require(String name) {
+        required.add(name);
     }
 
     /** Records that the user has set the start timeout, so that no start waits longer. */

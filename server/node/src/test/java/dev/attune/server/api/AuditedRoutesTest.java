@@ -326,7 +326,7 @@ final class AuditedRoutesTest {
                         .token(as.node.administrator())
                         .snapshotDirectory(null)
                         .build();
-                Config instance = client.config(InstanceSpec.of("i1", "staged", "orders"))) {
+                Config instance = client.optional().config(InstanceSpec.of("i1", "staged", "orders"))) {
             assertThat(instance.awaitServer(Duration.ofSeconds(30))).isTrue();
             await().until(() -> as.json("GET", "/api/v1/envs/staged/instances", "")
                             .get("count")

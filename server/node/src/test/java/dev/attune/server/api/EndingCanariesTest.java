@@ -126,7 +126,6 @@ final class EndingCanariesTest extends OrdersOnNode {
                     .endpoints(arguments[0])
                     .token(arguments[1])
                     .snapshotDirectory(null)
-                    .waitForSlowNodes(true)
                     .build();
             Config config = client.config(InstanceSpec.of(arguments[3], arguments[2], "orders"));
             config.participate(new ConfigParticipant() {

@@ -144,7 +144,7 @@ final class InstancesTest extends SharedNodeFixture {
         try (AttuneClient client = client(Layers.NONE);
                 Config near = client.config(InstanceSpec.of("near", "blast", "orders"));
                 Config far = client.config(new InstanceSpec("far", "blast", "orders", "eu", "", "", Map.of()));
-                Config other = client.config(InstanceSpec.of("other", "blast", "billing"))) {
+                Config other = client.optional().config(InstanceSpec.of("other", "blast", "billing"))) {
             assertThat(near.get("x")).contains("1");
             assertThat(far.revision() + other.revision()).isPositive();
             await().until(() -> touched("orders", "app.yaml", "default").equals("[far, near]"));
@@ -166,7 +166,7 @@ final class InstancesTest extends SharedNodeFixture {
                 Config two = client.config(
                         new InstanceSpec("i2", "pages", "orders", "default", "", "", Map.of("zone", "B")));
                 Config far = client.config(new InstanceSpec("i3", "pages", "orders", "eu", "", "", Map.of()));
-                Config other = client.config(InstanceSpec.of("b1", "pages", "billing"))) {
+                Config other = client.optional().config(InstanceSpec.of("b1", "pages", "billing"))) {
             assertThat(two.revision() + far.revision() + other.revision()).isPositive();
             one.guard(change -> Optional.of("not now"));
             put("pages", "app.yaml", "size: 3\n");

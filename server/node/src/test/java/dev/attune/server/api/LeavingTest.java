@@ -84,7 +84,6 @@ final class LeavingTest extends OrdersOnNode {
                     .endpoints(arguments[0])
                     .token(arguments[1])
                     .snapshotDirectory(null)
-                    .waitForSlowNodes(true)
                     .build();
             Config config = client.config(InstanceSpec.of("a", ending, "orders"));
             CountDownLatch busy = new CountDownLatch(1);

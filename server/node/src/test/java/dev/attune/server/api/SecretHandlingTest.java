@@ -77,7 +77,7 @@ final class SecretHandlingTest extends SharedNodeFixture {
             await().atMost(TIMEOUT)
                     .until(() ->
                             call("GET", ENVS + file + "?secrets=reveal", "").statusCode() == 412);
-            try (Config config = client.config(InstanceSpec.of("i", "lost", "a"))) {
+            try (Config config = client.optional().config(InstanceSpec.of("i", "lost", "a"))) {
                 await().atMost(TIMEOUT).until(() -> config.failure().isPresent());
 
                 Files.writeString(keyFile, keys);

@@ -233,7 +233,7 @@ final class WorkloadIdentityTest {
                         .snapshotDirectory(null)
                         .startTimeout(TIMEOUT)
                         .build();
-                Config config = client.config(InstanceSpec.of("pod", "prod", "orders"))) {
+                Config config = client.optional().config(InstanceSpec.of("pod", "prod", "orders"))) {
             assertThat(config.failure().orElseThrow())
                     .hasMessageEndingWith("The token belongs to workload:system:serviceaccount:default:orders.");
         }

@@ -145,7 +145,7 @@ final class ProblemListTest {
     void revokedToken_isNamedForAnHourIfItsInstancesGiveUp() throws Exception {
         JsonNode token = call("POST", "tokens", "{'name': 'leaked', 'role': 'reader'}");
         try (AttuneClient client = connect(token)) {
-            client.config(InstanceSpec.of("i1", "revoked", "orders"));
+            client.optional().config(InstanceSpec.of("i1", "revoked", "orders"));
             admin.send("DELETE", "/api/v1/tokens/" + token.get("id").asText(), "");
             awaitList("revoked/", "problem clients-refused");
         }

@@ -108,7 +108,7 @@ final class SignalForwardingTest {
                 .snapshotDirectory(null)
                 .signalInterval(Duration.ofMillis(500))
                 .build()) {
-            Config config = client.config(InstanceSpec.of("by-sdk", "prod", "orders"));
+            Config config = client.optional().config(InstanceSpec.of("by-sdk", "prod", "orders"));
             config.signals().gauge("x", () -> 1);
             for (AttuneNode each : nodes)
                 await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {

@@ -140,7 +140,7 @@ final class SignalsOfANodeTest {
             "what the SDK tells is joined to its instance and answers expressions; it ends when the instance leaves")
     void sdk_pushesOverItsSession() throws Exception {
         AttuneClient client = client(administrator);
-        Config config = client.config(InstanceSpec.of("i1", "prod", "pushing"));
+        Config config = client.optional().config(InstanceSpec.of("i1", "prod", "pushing"));
         Signals signals = config.signals();
         signals.gauge("queue.size", () -> 7);
         get("pushing", "");
@@ -193,7 +193,7 @@ final class SignalsOfANodeTest {
     @DisplayName("a session whose token may not report is not heard, and goes on")
     void sessionWithoutTheRight_isNotHeard() throws Exception {
         try (AttuneClient client = client(scoped("silent", "\"read\""))) {
-            Config config = client.config(InstanceSpec.of("i1", "prod", "silent"));
+            Config config = client.optional().config(InstanceSpec.of("i1", "prod", "silent"));
             config.signals().gauge("x", () -> 1);
             assertThat(config.awaitServer(Duration.ofSeconds(20))).isTrue();
             await().pollDelay(Duration.ofSeconds(2))

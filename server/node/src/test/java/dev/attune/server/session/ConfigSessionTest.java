@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigSource;
+import dev.attune.client.config.MissingConfigException;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.InstanceSpec;
@@ -220,13 +221,42 @@ class ConfigSessionTest {
     }
 
     @Test
-    void startWithoutCentreAndCopy_isEmptyAndSaysSo() {
+    void applicationWithoutFiles_doesNotStart_unlessItIsOptional() {
+        files.restoreTo(1);
+        try (AttuneClient client = client()) {
+            assertThatThrownBy(() -> client.config(ORDERS))
+                    .isInstanceOfSatisfying(
+                            MissingConfigException.class,
+                            e -> assertThat(e.code()).isEqualTo(ErrorCode.NOT_FOUND))
+                    .hasMessageContainingAll("prod/orders", "no file", "attune put");
+
+            Config config = client.optional().config(ORDERS);
+            files.put("later.properties", "later=1");
+            await().until(() -> config.getInt("later", 0) == 1);
+        }
+    }
+
+    @Test
+    void cacheWithoutFiles_isNoConfiguration() throws Exception {
+        files.restoreTo(1);
+        try (AttuneClient client = client()) {
+            awaitSaved(client.optional().config(ORDERS).revision());
+        }
+        try (AttuneClient client = client("127.0.0.1:1", Duration.ofMillis(100))) {
+            assertThatThrownBy(() -> client.config(ORDERS)).hasMessageContaining("no node answers");
+        }
+    }
+
+    @Test
+    void startWithoutCentreAndCopy_fails_orIsEmptyIfOptional() {
         try (AttuneClient client = AttuneClient.builder()
                         .endpoints("127.0.0.1:1")
                         .snapshotDirectory(directory)
                         .startTimeout(Duration.ofMillis(100))
                         .build();
-                Config config = client.config(ORDERS)) {
+                Config config = client.optional().config(ORDERS)) {
+            assertThatThrownBy(() -> client.config(ORDERS)).hasMessageContaining("no node answers");
+            assertThatThrownBy(() -> client.observe(ORDERS)).isInstanceOf(MissingConfigException.class);
             assertThat(config.source()).isEqualTo(ConfigSource.NONE);
             assertThat(config.getInt("a", 5)).isEqualTo(5);
         }
@@ -287,7 +317,11 @@ class ConfigSessionTest {
     @Test
     void subscriptionRefused_isTold() {
         try (AttuneClient client = client();
-                Config config = client.config(InstanceSpec.of("i1", "prod", "forbidden"))) {
+                Config config = client.optional().config(InstanceSpec.of("i1", "prod", "forbidden"))) {
+            assertThatThrownBy(() -> client.config(InstanceSpec.of("i2", "prod", "forbidden")))
+                    .isInstanceOfSatisfying(
+                            MissingConfigException.class,
+                            e -> assertThat(e.code()).isEqualTo(ErrorCode.PERMISSION_DENIED));
             await().until(() -> config.failure().isPresent());
             assertThat(config.failure().map(AttuneException::code)).contains(ErrorCode.PERMISSION_DENIED);
         }

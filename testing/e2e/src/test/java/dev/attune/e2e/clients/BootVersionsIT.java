@@ -151,7 +151,7 @@ final class BootVersionsIT {
         return ProcessLauncher.java(ProcessLauncher.fastStart(192), joined, "sample.StarterApplication")
                 .arguments(
                         "--spring.application.name=" + name,
-                        "--spring.config.import=attune:,attune:empty/",
+                        "--spring.config.import=attune:,optional:attune:empty/",
                         "--spring.cloud.compatibility-verifier.enabled=false",
                         "--logging.config=attune:shared/logback-spring.xml",
                         "--server.address=127.0.0.1",

@@ -248,7 +248,7 @@ final class PartitionIT {
     }
 
     private Config start(String application, ServerProcess... nodes) {
-        Config config = connect(nodes).config(InstanceSpec.of("i" + serial++, "prod", application));
+        Config config = connect(nodes).optional().config(InstanceSpec.of("i" + serial++, "prod", application));
         config.guard(change -> change.newValue("bad"));
         return config;
     }

@@ -98,7 +98,7 @@ class ServerProcessIT {
                         node.endpoint(),
                         "ATTUNE_TOKEN_FILE",
                         node.dataDirectory().resolve("admin-token").toString()));
-        try (RunningProcess watch = attune.start("application", "watch", "prod/orders")) {
+        try (RunningProcess watch = attune.start("application", "watch", "prod/orders", "--optional")) {
             await().atMost(READY).until(() -> watch.errors().contains("watching"));
             watch.signal("TERM");
             assertThat(watch.awaitExit(READY)).isZero();

@@ -109,7 +109,10 @@ final class SlowDiskIT {
     /** Returns whether an application without an offline cache gets its values. */
     private static boolean startApplication(ServerProcess node, String token) {
         try (AttuneClient client = connect(node, token)) {
-            return client.config(InstanceSpec.of("orders-1", "prod", "orders")).getInt("size", 0) == 1;
+            return client.optional()
+                            .config(InstanceSpec.of("orders-1", "prod", "orders"))
+                            .getInt("size", 0)
+                    == 1;
         }
     }
 

@@ -47,7 +47,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
                 .token(token)
                 .snapshotDirectory(null)
                 .build()) {
-            Config config = client.config(InstanceSpec.of("orders-1", "dev", "orders"));
+            Config config = client.optional().config(InstanceSpec.of("orders-1", "dev", "orders"));
             browser.sees("1 instance");
             browser.click("Edit application.yaml");
             browser.click("Edit greeting");

@@ -3,7 +3,10 @@ package dev.attune.e2e.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.harness.rest.RecordingReceiver;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,28 @@ final class CommandInputTest extends SharedNodeFixture {
         ok("set " + words + " -m @" + directory + " -- a @@b");
         assertThat(ok("get " + words + " a").strip()).isEqualTo("@@b");
         assertThat(ok("kv put at @@b")).contains("VALUE lost its first @");
+    }
+
+    @Test
+    void missingConfiguration_startsNoProgram_unlessItIsOptional() throws Exception {
+        Path started = directory.resolve("started");
+        Path files = directory.resolve("unconfigured");
+        String program = " --once -- touch " + started;
+        ok("put lacking/orders/app.yaml --text {}");
+
+        assertThat(exits(3, "exec lacking/ordres" + program)).contains("no file for application ordres", "--optional");
+        assertThat(exits(3, "agent lacking/ordres --dir " + files)).contains("no file for application ordres");
+        exits(3, "application variables lacking/ordres");
+        var refused = new InProcessCli(directory, node.cli().endpoints(), "attune_wrong");
+        assertThat(refused.refused("", ("exec lacking/orders" + program).split(" ", -1)))
+                .contains("token");
+        assertThat(started).doesNotExist();
+
+        ok("agent lacking/ordres --optional --once --dir " + files);
+        ok("exec lacking/ordres --optional" + program);
+        Files.delete(started);
+        refused.ok("", ("exec lacking/orders --optional" + program).split(" ", -1));
+        assertThat(started).exists();
     }
 
     @Test

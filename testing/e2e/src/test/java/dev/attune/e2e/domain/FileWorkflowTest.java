@@ -163,10 +163,12 @@ final class FileWorkflowTest {
         put("prod/vars/routes.yaml", "- id: a\n");
         put("prod/vars/z.yaml", "type: mine\n");
 
-        ProcessResult all = cli.run("", "application", "variables", "prod/vars");
+        assertThat(cli.refused("", "application", "variables", "prod/vars")).contains("broken.env", "--optional");
+        assertThat(cli.refused("", "exec", "prod/vars", "--once", "--", "true")).contains("broken.env");
+        ProcessResult all = cli.run("", "application", "variables", "prod/vars", "--optional");
 
         assertThat(all.out().lines()).containsExactly("export TYPE='mine'", "export http_proxy='p'", "# PW=••••••");
-        assertThat(run("application variables prod/vars --reveal")).contains("export PW='a b'");
+        assertThat(run("application variables prod/vars --optional --reveal")).contains("export PW='a b'");
         assertThat(all.err())
                 .contains("broken.env sets no variables", "logback.xml is a data file", ".env#PATH", ".env#TYPE");
         assertThat(run("application variables prod/vars --file logback.xml --file .env.example")

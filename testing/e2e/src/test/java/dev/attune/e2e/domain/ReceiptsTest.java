@@ -210,6 +210,7 @@ final class ReceiptsTest extends VotingFixture {
     /** Connects an instance that reads one file, and does not finish applying it before {@code done}. */
     private void holdOpen(String name, CompletableFuture<Boolean> done) {
         open(node.cli().endpoints())
+                .optional()
                 .config(InstanceSpec.of(name, environment, "orders"), name)
                 .participate(new Pool() {
                     @Override

@@ -151,7 +151,10 @@ final class AgentIT {
         assertThat(attune.run("agent", "prod/misspelled", "--once", "--dir", other.toString())
                         .code())
                 .isEqualTo(3);
-        RunningProcess misspelled = attune.start("agent", "prod/misspelled", "--dir", other.toString());
+        assertThat(attune.run("agent", "prod/misspelled", "--dir", other.toString())
+                        .code())
+                .isEqualTo(3);
+        RunningProcess misspelled = attune.start("agent", "prod/misspelled", "--optional", "--dir", other.toString());
         processes.add(misspelled);
         await().atMost(TIMEOUT).until(() -> misspelled.errors().contains("managing"));
         assertThat(misspelled.errors()).contains("attune: the server has no file for application misspelled");

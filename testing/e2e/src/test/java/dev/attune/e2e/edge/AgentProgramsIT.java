@@ -305,7 +305,7 @@ final class AgentProgramsIT {
                 "setpriv --reuid prometheus --regid prometheus --clear-groups prometheus --config.file=etc/prometheus/prometheus.yml --storage.tsdb.path=var/lib/prometheus"
                         + " --web.listen-address=127.0.0.1:" + port);
         await().atMost(TIMEOUT).until(() -> get(port, "/-/ready").contains("Ready"));
-        startAgent("prometheus", home, port);
+        startAgent("prometheus", home, port, "--optional");
 
         for (String release : List.of("first", "second", "third")) {
             put(

@@ -24,7 +24,6 @@ import dev.attune.client.config.ConfigSource;
 import dev.attune.client.config.RejectedUpdate;
 import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.AttuneException;
-import dev.attune.model.ErrorCode;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.Names;
 import java.io.IOException;
@@ -195,10 +194,10 @@ public final class AgentCommand extends BaseCommand {
                 log("no node responds; keeping the files in " + directory);
                 return 0;
             }
-            if (config.snapshot().files().isEmpty())
-                throw new AttuneException(
-                        ErrorCode.NOT_FOUND,
-                        "The application has no files. Check its name. " + directory + " is unchanged.");
+            if (config.snapshot().files().isEmpty()) {
+                log("the optional configuration is missing; " + directory + " is unchanged");
+                return 0;
+            }
             logIfOffline(config);
             logUnmatchedNames(config.snapshot().files().keySet());
             ProgramEffect result = agent.install(config.snapshot());

@@ -66,6 +66,9 @@ public final class EnvCommand extends BaseCommand implements StartsApplication {
         if (sources.masked().isPresent())
             throw new AttuneException(
                     ErrorCode.PERMISSION_DENIED, sources.masked().get());
+        if (!subscription.optional && !sources.unreadable().isEmpty())
+            throw new IllegalArgumentException(subscription.describeMissing(VariableSources.describeUnreadable(
+                    sources.unreadable().iterator().next())));
         subscription.describeMissingFiles(snapshot.files().keySet()).forEach(context.terminal()::say);
         sources.warnings().forEach(context.terminal()::say);
         ProcessVariables mapped = ProcessVariables.of(sources, prefix);

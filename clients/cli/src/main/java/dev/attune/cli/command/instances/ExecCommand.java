@@ -127,9 +127,16 @@ public final class ExecCommand extends BaseCommand {
                 AttuneClient client = subscription.client(context.connection());
                 Config config = subscription.supervise(client, id, agent)) {
             agent.onStartFailure(config::reportStartFailure);
-            if (config.source() == ConfigSource.NONE)
-                throw new IllegalArgumentException("configuration rejected: "
-                        + config.rejectedUpdate().map(RejectedUpdate::reason).orElse(""));
+            if (config.source() == ConfigSource.NONE) {
+                Optional<RejectedUpdate> rejected = config.rejectedUpdate();
+                if (rejected.isPresent())
+                    throw new IllegalArgumentException(
+                            "configuration rejected: " + rejected.get().reason());
+                if (subscription.optional) agent.startUnconfigured();
+            } else
+                subscription
+                        .describeMissingFiles(config.snapshot().files().keySet())
+                        .forEach(terminal::say);
             if (config.source() == ConfigSource.SNAPSHOT)
                 terminal.say(config.rejectedUpdate()
                         .map(update -> "attune: running the last working configuration; the current one is rejected: "
@@ -168,6 +175,7 @@ public final class ExecCommand extends BaseCommand {
                     "--restart-timeout: " + restartTimeoutSeconds + " (expected: 1 or more seconds)");
         return new ProcessAgent.Settings(
                 prefix,
+                subscription.optional,
                 restartsOnChange(),
                 once ? null : signal,
                 Duration.ofSeconds(Math.max(0, splaySeconds)),

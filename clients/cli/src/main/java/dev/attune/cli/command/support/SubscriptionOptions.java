@@ -7,7 +7,8 @@ import dev.attune.client.AttuneClient;
 import dev.attune.client.HostIdentity;
 import dev.attune.client.config.Config;
 import dev.attune.client.config.ConfigParticipant;
-import dev.attune.client.config.ConfigSource;
+import dev.attune.client.config.ConfigSubscriber;
+import dev.attune.client.config.MissingConfigException;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -19,7 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -73,6 +74,12 @@ public final class SubscriptionOptions {
     @Option(names = "--label", paramLabel = "KEY=VALUE", description = "A label of this instance. Repeatable.")
     Map<String, String> labels = new LinkedHashMap<>();
 
+    @Option(
+            names = "--optional",
+            description = "Go on without a configuration if no node responds, the token is refused or the application"
+                    + " has no files.")
+    public boolean optional;
+
     private @Nullable Connection connection;
 
     /** Sets the environment and the application from {@code ENV/APP}. */
@@ -110,16 +117,16 @@ public final class SubscriptionOptions {
         return builder.build();
     }
 
-    /** Subscribes without voting in rollouts. Fails if there is no configuration. */
+    /** Subscribes without voting in rollouts. Fails if a configuration that is not optional is missing. */
     public Config observe(AttuneClient client) {
-        return subscribe(client, () -> client.observe(instance(HostIdentity.hostName()), files.toArray(String[]::new)));
+        return subscribe(client, each -> each.observe(instance(HostIdentity.hostName()), files.toArray(String[]::new)));
     }
 
     /** Like {@link #observe}, under a default id that no voting instance on this host has. */
     public Config watch(AttuneClient client) {
         return subscribe(
                 client,
-                () -> client.observe(instance(HostIdentity.hostName() + ":watch"), files.toArray(String[]::new)));
+                each -> each.observe(instance(HostIdentity.hostName() + ":watch"), files.toArray(String[]::new)));
     }
 
     /** Reserves the id under which this command votes. The caller closes the reservation. */
@@ -130,24 +137,26 @@ public final class SubscriptionOptions {
 
     /**
      * Subscribes as a voting instance. Returns when the participant has applied or vetoed the first snapshot. Fails if
-     * there is no configuration.
+     * a configuration that is not optional is missing.
      */
     public Config supervise(AttuneClient client, HostIdentity.Reservation reserved, ConfigParticipant participant) {
         return subscribe(
-                client, () -> client.supervise(instance(reserved.id()), participant, files.toArray(String[]::new)));
+                client, each -> each.supervise(instance(reserved.id()), participant, files.toArray(String[]::new)));
     }
 
-    private Config subscribe(AttuneClient client, Supplier<Config> start) {
-        Config config = start.get();
-        if (config.source() == ConfigSource.NONE
-                && config.rejectedUpdate().isEmpty()
-                && config.failure().isEmpty()) {
-            // A slow node responds after the start timeout, and a participant may already be applying its snapshot.
-            requireAnswer();
-            config.close();
-            config = start.get();
+    private Config subscribe(AttuneClient client, Function<ConfigSubscriber, Config> start) {
+        try {
+            return start.apply(optional ? client.optional() : client);
+        } catch (MissingConfigException e) {
+            if (e.code() == ErrorCode.UNAVAILABLE) requireAnswer();
+            throw new AttuneException(e.code(), describeMissing(e.reason()));
         }
-        return config.rejectedUpdate().isPresent() ? config : require(client, config);
+    }
+
+    /** Returns the error for a configuration that is missing or incomplete. */
+    public String describeMissing(String reason) {
+        return "No configuration for " + environment + "/" + application + ": " + reason
+                + " (to go on without it, add --optional)";
     }
 
     /** Returns the identity of this instance. Call {@link #client} first, which determines the default address. */
@@ -164,19 +173,6 @@ public final class SubscriptionOptions {
     /** Declares that this instance applies a release by restarting or reloading, so that rollouts give it its turn. */
     public void markRestartable() {
         labels.put(InstanceSpec.RESTARTABLE_LABEL, "true");
-    }
-
-    private Config require(AttuneClient client, Config config) {
-        config.failure().ifPresent(failure -> {
-            throw failure;
-        });
-        if (config.source() == ConfigSource.NONE) {
-            requireAnswer();
-            throw new AttuneException(
-                    ErrorCode.UNAVAILABLE,
-                    "no configuration: no node responded, and there is no offline cache; " + client.connectionStatus());
-        }
-        return config;
     }
 
     /** Sends a REST request, whose error shows whether the address, the token or a permission is the problem. */

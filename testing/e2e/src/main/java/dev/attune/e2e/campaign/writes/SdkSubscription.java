@@ -82,7 +82,7 @@ final class SdkSubscription implements AutoCloseable {
      * @param load gets the first values, and whether the SDK had switched to them before the application could register
      */
     boolean subscribe(BiConsumer<Map<String, String>, Boolean> load) {
-        Config config = client.config(instance);
+        Config config = client.optional().config(instance);
         Config.Registration starting = config.hold();
         config.participate(participant);
         config.onChange(WorkloadFile.PLACEHOLDER_KEY, (before, after) -> {

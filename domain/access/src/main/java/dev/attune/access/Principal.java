@@ -3,6 +3,8 @@ package dev.attune.access;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FlagSources;
+import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.KeyRange;
 import java.util.Collection;
 import java.util.List;
@@ -81,6 +83,18 @@ public record Principal(
     /** Returns whether this caller's instances of an application are observers, which never vote. */
     public boolean isObserver(String environment, String application) {
         return rights.onlyObserves(environment, application);
+    }
+
+    /** Returns an instance that asks only for the feature flags which this caller may read. */
+    public InstanceSpec limitFlags(InstanceSpec spec) {
+        if (!spec.readsFlags()) return spec;
+        FlagSources asked = FlagSources.of(spec.labels());
+        return spec.readingFlags(new FlagSources(
+                asked.own() && rights.allows(Verb.READ, spec.environment(), spec.application(), FlagSources.FILE),
+                asked.shared()
+                        && !spec.application().equals(FlagSources.SHARED_APPLICATION)
+                        && rights.allows(
+                                Verb.READ, spec.environment(), FlagSources.SHARED_APPLICATION, FlagSources.FILE)));
     }
 
     public boolean may(Permission permission) {

@@ -48,6 +48,12 @@ public record FlagSources(boolean own, boolean shared) {
         return file.application().equals(SHARED_APPLICATION) && file.file().equals(FILE);
     }
 
+    /** Returns whether the keys of a {@link #FILE} are flags. Such a file can also have ordinary keys instead. */
+    public static boolean areFlags(Map<String, String> keys) {
+        return keys.keySet().stream()
+                .anyMatch(key -> key.equals("flags") || (key.startsWith("flags") && key.contains(".variants")));
+    }
+
     /** Returns a file as a reader of flags gets it. Its keys are empty, not null, so that no secret in it is decrypted. */
     public static FileContent toText(String name, FileContent file) {
         return new FileContent(

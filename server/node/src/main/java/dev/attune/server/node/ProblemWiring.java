@@ -9,6 +9,7 @@ import dev.attune.services.auth.TokenProblems;
 import dev.attune.services.bake.OpenHarm;
 import dev.attune.services.changes.HeldSchedules;
 import dev.attune.services.instances.DeniedSecretMonitor;
+import dev.attune.services.instances.FlagUseRecorder;
 import dev.attune.services.instances.Instances;
 import dev.attune.services.instances.LaggingInstances;
 import dev.attune.services.instances.OverdueRestarts;
@@ -125,6 +126,8 @@ final class ProblemWiring {
                 1,
                 "token-departures",
                 () -> instances.drainDepartures(use -> tokens.recordDeparture(use, clock.millis())));
+        everyNode.every(
+                FlagUseRecorder.ROUND_SECONDS, "flag-uses", new FlagUseRecorder(store, instances, clock)::runRound);
         PlaintextCredentials credentials = new PlaintextCredentials(store);
         shared.add("credentials", credentials);
         everyNode.every(ROUND_SECONDS, "plaintext-credentials", credentials::runRound);

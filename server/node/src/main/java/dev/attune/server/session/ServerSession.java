@@ -458,7 +458,7 @@ final class ServerSession implements ClientFrame.Handler {
 
     @Override
     public void subscribe(ClientFrame.Subscribe frame) {
-        InstanceSpec spec = frame.instance();
+        InstanceSpec spec = principal.limitFlags(frame.instance());
         open(frame.id(), frame.credit(), feed -> {
             SubscriptionService.Criteria criteria = new SubscriptionService.Criteria(
                     spec,
@@ -513,7 +513,8 @@ final class ServerSession implements ClientFrame.Handler {
     @Override
     public void startFailed(ClientFrame.StartFailed frame) {
         boolean toStore = present.values().stream()
-                .anyMatch(each -> each.spec().equals(frame.instance()) && each.startFailed(frame.cause()));
+                .anyMatch(each ->
+                        each.spec().equals(principal.limitFlags(frame.instance())) && each.startFailed(frame.cause()));
         startFileCall(
                 frame.id(),
                 () -> onWorker(() -> {

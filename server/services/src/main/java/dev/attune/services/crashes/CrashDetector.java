@@ -232,7 +232,7 @@ public final class CrashDetector {
 
     private Map<Coordinate, Pointer> findUsed(StoreView view, InstanceScope application) {
         return new ImportGraph(view, application.environment(), imports)
-                .findUsedBy(application.application(), (file, pointer) -> List.of(pointer.stable()));
+                .findReadBy(application.application(), (file, pointer) -> List.of(pointer.stable()));
     }
 
     private static boolean covers(CrashReport earlier, CrashReport found) {

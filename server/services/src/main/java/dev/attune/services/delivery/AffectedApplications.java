@@ -20,16 +20,16 @@ import java.util.stream.Collectors;
 /** Finds the applications that use the files of a write. Thread-safe; blocks. */
 record AffectedApplications(InstanceDirectory instances) {
 
-    /** Asks the other nodes only about public files. The owner of such a file counts only if it has instances. */
+    /** Asks the other nodes only about files that reach other applications. The owner of such a file counts only if it has instances. */
     SortedSet<String> listUsers(StoreView view, List<FileSnapshot> files) {
         SortedSet<String> users = listConnected(
                 view,
                 files.stream()
-                        .filter(each -> each.settings().shared())
+                        .filter(FileSnapshot::reachesOthers)
                         .map(FileSnapshot::file)
                         .toList());
         for (FileSnapshot each : files)
-            if (!each.settings().shared()) users.add(each.file().application());
+            if (!each.reachesOthers()) users.add(each.file().application());
         return users;
     }
 

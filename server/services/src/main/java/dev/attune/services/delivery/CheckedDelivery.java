@@ -377,11 +377,10 @@ public final class CheckedDelivery implements InstanceDelivery {
         return rollouts.endReplaced(view, order, order.plan().toWrites());
     }
 
-    /** Only a public file can reach another application. */
     private static InstanceScope findScope(List<FileSnapshot> files) {
         Coordinate first = files.get(0).file();
         for (FileSnapshot each : files)
-            if (each.settings().shared() || !each.file().application().equals(first.application()))
+            if (each.reachesOthers() || !each.file().application().equals(first.application()))
                 return new InstanceScope(first.environment(), "");
         return new InstanceScope(first.environment(), first.application());
     }

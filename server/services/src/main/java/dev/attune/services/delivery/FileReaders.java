@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /** Finds out from the store whether an application reads one of the files of a write. Thread-safe; blocks. */
 record FileReaders(KeyspaceClient store, List<Coordinate> files) {
 
-    /** Returns whether the application owns one of the files, or imports it in any overlay. In doubt, it does. */
+    /** Returns whether the application owns one of the files, or imports or reads it in any overlay. In doubt, it does. */
     boolean includes(String application) {
         if (files.isEmpty()) return false;
         if (files.stream().anyMatch(each -> each.application().equals(application))) return true;
@@ -24,7 +24,7 @@ record FileReaders(KeyspaceClient store, List<Coordinate> files) {
                     .read(
                             ReadLevel.STALE,
                             view -> new ImportGraph(view, files.get(0).environment())
-                                    .findUsedBy(application, (file, pointer) -> pointer.served()).keySet().stream()
+                                    .findReadBy(application, (file, pointer) -> pointer.served()).keySet().stream()
                                             .map(FileReaders::toName)
                                             .anyMatch(written::contains));
         } catch (AttuneException e) {

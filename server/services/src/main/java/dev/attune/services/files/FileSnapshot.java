@@ -17,6 +17,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
@@ -48,6 +49,11 @@ public record FileSnapshot(
         EnvironmentSettings environment,
         long environmentRevision,
         @Nullable String requestedType) {
+
+    /** Returns whether other applications may get the file, because it is public or has the shared feature flags. */
+    public boolean reachesOthers() {
+        return settings.shared() || FlagSources.isShared(file);
+    }
 
     /** Decoded settings, which views share. Thread-safe. */
     public static final class SettingsCache {

@@ -1,11 +1,14 @@
 package dev.attune.services.imports;
 
+import dev.attune.config.instance.FlagUse;
+import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.resolve.FileName;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.services.keyspace.StoreView;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The files of one environment in a view, and the imports between them. It reads each application's list of files once. Not thread-safe. */
 public final class ImportGraph {
@@ -84,6 +88,24 @@ public final class ImportGraph {
                     });
         }
         return used;
+    }
+
+    /** Like {@link #findUsedBy}, but with the feature flags of other applications that the application or its token reads. */
+    public Map<Coordinate, Pointer> findReadBy(
+            String application, BiFunction<Coordinate, Pointer, Collection<Long>> releases) {
+        Map<Coordinate, Pointer> read = findUsedBy(application, releases);
+        for (String owner : listFlagOwners(application))
+            files(owner).forEach((file, pointer) -> {
+                if (file.file().equals(FlagSources.FILE)) read.put(file, pointer);
+            });
+        return read;
+    }
+
+    /** Returns the applications whose feature flags an application or its token reads. */
+    public Set<String> listFlagOwners(String application) {
+        return view.range(FlagUse.range(new InstanceScope(environment, application))).stream()
+                .map(each -> FlagUse.Stored.decode(each).use().owner())
+                .collect(Collectors.toSet());
     }
 
     private List<FileName> listImports(Coordinate file, long number) {

@@ -26,7 +26,7 @@ public final class UnreadableImports {
         Set<String> names = new TreeSet<>();
         for (String each : applications) {
             if (!permissions.allows(Verb.READ, environment, each, "")) continue;
-            graph.findUsedBy(each, (file, pointer) -> permissions.allows(Verb.READ, file) ? pointer.served() : Set.of())
+            graph.findReadBy(each, (file, pointer) -> permissions.allows(Verb.READ, file) ? pointer.served() : Set.of())
                     .forEach((file, pointer) -> {
                         if (!file.application().equals(each)
                                 && !permissions.allows(Verb.READ, file)

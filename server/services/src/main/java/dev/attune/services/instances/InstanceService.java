@@ -10,6 +10,7 @@ import dev.attune.config.resolve.Imports;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FlagSources;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.files.FileListing;
 import dev.attune.services.files.FileService;
@@ -135,7 +136,9 @@ public final class InstanceService {
                     .value()
                     .keys();
             FileView view = files.read(caller, each.file(), each.pointer().stable(), ReadLevel.LINEARIZABLE);
-            for (String key : view.keys(each.file().file()).orElse(Map.of()).keySet())
+            Map<String, String> keys = view.keys(each.file().file()).orElse(Map.of());
+            if (each.file().file().equals(FlagSources.FILE) && FlagSources.areFlags(keys)) continue;
+            for (String key : keys.keySet())
                 if (!read.contains(key) && !Imports.isImport(key))
                     unused.add(countUnused(new Unused.Key(each.file(), key), bytes));
         }

@@ -136,7 +136,8 @@ public final class Instances implements InstanceRegistry {
     }
 
     private Entry add(
-            Principal caller, InstanceSpec spec, Set<String> files, boolean votes, boolean follower, String peer) {
+            Principal caller, InstanceSpec asked, Set<String> files, boolean votes, boolean follower, String peer) {
+        InstanceSpec spec = caller.limitFlags(asked);
         caller.requireReadable(spec.environment(), spec.application(), files);
         InstanceRecord record = new InstanceRecord(
                 InstanceRecord.Spec.of(spec),
@@ -208,8 +209,13 @@ public final class Instances implements InstanceRegistry {
 
     /** Returns the instances that have reported which keys they read. */
     List<Subscribed> listKeyReaders() {
-        return listAll().stream()
+        return listSubscribed().stream()
                 .filter(each -> !each.record.readKeys().isEmpty())
+                .toList();
+    }
+
+    List<Subscribed> listSubscribed() {
+        return listAll().stream()
                 .map(each -> new Subscribed(each.caller, each.spec, each.record))
                 .toList();
     }

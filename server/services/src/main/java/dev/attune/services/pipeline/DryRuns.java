@@ -10,6 +10,7 @@ import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.text.TextFile;
@@ -105,7 +106,7 @@ public final class DryRuns {
                     .or(() -> admitter.store.one(key, ReadLevel.STALE).map(KeyValue::value))
                     .filter(stored -> FileSettings.decode(stored).shared())
                     .isPresent();
-            if (!shared) owners.add(file.application());
+            if (!shared && !FlagSources.isShared(file)) owners.add(file.application());
         }
         return owners;
     }

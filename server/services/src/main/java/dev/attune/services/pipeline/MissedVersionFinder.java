@@ -88,7 +88,7 @@ final class MissedVersionFinder {
             // The instances of the applications that import a public file are not listed.
             if (snapshot.findCanaryRule(rule.rule()).orElseThrow().audience().equals(ALL))
                 return Optional.of(rule.rule());
-            if (snapshot.settings().shared() || rule.instances().isEmpty()) continue;
+            if (snapshot.reachesOthers() || rule.instances().isEmpty()) continue;
             for (String key : rule.keys().isEmpty() ? List.of("") : rule.keys()) {
                 Set<String> served = hiddenFrom.computeIfAbsent(key, any -> new HashSet<>());
                 served.addAll(rule.instances());

@@ -57,7 +57,7 @@ public final class OwnStops {
         Set<Coordinate> imported = new HashSet<>();
         for (String each : applications)
             imported.addAll(
-                    graph.findUsedBy(each, (file, pointer) -> pointer.served()).keySet());
+                    graph.findReadBy(each, (file, pointer) -> pointer.served()).keySet());
         List<FileMove> used = all.stream()
                 .filter(each -> applications.contains(each.file().application()) || imported.contains(each.file()))
                 .toList();

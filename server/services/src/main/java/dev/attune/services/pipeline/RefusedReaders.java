@@ -19,7 +19,7 @@ final class RefusedReaders {
         String environment = written.iterator().next().environment();
         ImportGraph graph = new ImportGraph(view, environment);
         for (String application : instances.listRefused(environment)) {
-            Set<Coordinate> used = graph.findUsedBy(application, (file, pointer) -> List.of(pointer.stable()))
+            Set<Coordinate> used = graph.findReadBy(application, (file, pointer) -> List.of(pointer.stable()))
                     .keySet();
             if (!Collections.disjoint(used, written))
                 RequestWarnings.add(

@@ -9,6 +9,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyRange;
@@ -141,6 +142,7 @@ final class ApplicationFollower {
     void join(Subscriber subscriber) {
         lane.execute(() -> {
             if (subscriber.isClosed()) return;
+            if (subscriber.key.flags().shared()) state.addSharedFlags();
             subscribers.add(subscriber);
             arrived.add(subscriber);
             subscriber.batch = arrived;
@@ -268,8 +270,12 @@ final class ApplicationFollower {
 
     private void admitArrived() {
         if (stopped || loading || arrived.isEmpty()) return;
-        if (watch == null) load();
+        if (watch == null || lacksSharedFlags()) reload();
         else if (!barrierRunning) barrier();
+    }
+
+    private boolean lacksSharedFlags() {
+        return state.hasSharedFlags() && !applications.contains(FlagSources.SHARED_APPLICATION);
     }
 
     private Set<Subscriber> takeArrived() {
@@ -389,7 +395,8 @@ final class ApplicationFollower {
         subscriber.started = true;
         subscriber.serve(() -> {
             if (subscriber.resumeAfter > 0) {
-                view.catchUp(state, subscriber, subscriber.resumeAfter);
+                // Its token may have gained or lost flags, which no revision of a file shows.
+                view.catchUp(state, subscriber, subscriber.instance.readsFlags() ? 0 : subscriber.resumeAfter);
                 return;
             }
             subscriber.startRevision = state.revision();

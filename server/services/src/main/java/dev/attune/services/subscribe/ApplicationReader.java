@@ -92,18 +92,16 @@ final class ApplicationReader {
                         .found(own, ReadLevel.STALE)
                         .thenApply(found ->
                                 new Loading(found.revision(), false, held).first(application, found.keyValues())))
-                .thenCompose(loading -> {
-                    loading.wanted.addAll(also);
-                    return releases(loading);
-                });
+                .thenCompose(loading -> releases(loading.also(also)));
     }
 
     /** Reads this node's state once it has reached a revision, without a round trip to the leader. */
-    CompletableFuture<Result> loadAtLeast(long revision) {
+    CompletableFuture<Result> loadAtLeast(long revision, Set<String> also) {
         return reads.async()
                 .found(Operation.Range.of(FileKeys.pointers(environment, application)), ReadLevel.atLeast(revision))
-                .thenCompose(found ->
-                        releases(new Loading(found.revision(), false, Set.of()).first(application, found.keyValues())));
+                .thenCompose(found -> releases(new Loading(found.revision(), false, Set.of())
+                        .first(application, found.keyValues())
+                        .also(also)));
     }
 
     /** Reads all files at a past revision, which must be at least 1. */
@@ -240,6 +238,11 @@ final class ApplicationReader {
         Loading first(String application, List<KeyValue> found) {
             applications.add(application);
             pointers(found);
+            return this;
+        }
+
+        Loading also(Set<String> others) {
+            wanted.addAll(others);
             return this;
         }
 

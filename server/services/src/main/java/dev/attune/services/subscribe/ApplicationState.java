@@ -9,6 +9,7 @@ import dev.attune.http.memory.Reservation;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.config.InstanceSpec;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,6 +50,7 @@ final class ApplicationState {
     private final Map<Coordinate, LockedFile> held = new HashMap<>();
 
     private final FileCache cache;
+    private boolean hasSharedFlags;
     private long revision;
     private long entryBytes;
     private volatile long parsedBytes;
@@ -159,6 +161,17 @@ final class ApplicationState {
         else held.put(entry.file, new LockedFile(entry, entry.pointer));
     }
 
+    /** Adds the shared feature flags for the views that have them. They are like a file of the application that only imports them. */
+    void addSharedFlags() {
+        hasSharedFlags = true;
+        names.add(FlagSources.SHARED_FILE);
+        importers.add(FlagSources.SHARED_FILE);
+    }
+
+    boolean hasSharedFlags() {
+        return hasSharedFlags;
+    }
+
     /** Counts every file that is not among {@code present} as deleted at {@code at}. */
     void dropOthers(Set<Coordinate> present, long at) {
         List<Entry> gone = new ArrayList<>();
@@ -200,6 +213,7 @@ final class ApplicationState {
     Set<String> applications() {
         Set<String> applications = new TreeSet<>();
         applications.add(application);
+        if (hasSharedFlags) applications.add(FlagSources.SHARED_APPLICATION);
         files.values()
                 .forEach(byCluster -> byCluster
                         .values()
@@ -270,7 +284,7 @@ final class ApplicationState {
         for (Coordinate each : held.keySet()) if (each.application().equals(application)) roots.add(each.file());
         for (String name : roots)
             if (view.sees(name))
-                anyVisible(view, new FileName(application, name), seen, entry -> {
+                anyVisible(view, view.locate(application, name), seen, entry -> {
                     LockedFile locked = held.get(entry.file);
                     if (locked != null) read.add(locked);
                     return false;
@@ -378,7 +392,7 @@ final class ApplicationState {
         for (String name : among)
             if (view.sees(name)
                     && anyVisible(
-                            view, new FileName(application, name), new HashSet<>(), entry -> entry.revision > earlier))
+                            view, view.locate(application, name), new HashSet<>(), entry -> entry.revision > earlier))
                 changed.add(name);
         if (changed.isEmpty()) return Optional.empty();
         Contents all = contents(view, selection);

@@ -8,6 +8,7 @@ import dev.attune.config.resolve.Layer;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.config.MergedKeys;
 import dev.attune.model.config.Placeholders;
 import dev.attune.services.memory.NodeLimits;
@@ -73,11 +74,12 @@ final class Contents {
     }
 
     private Optional<FileContent> build(String name) {
-        Loaded found = find.apply(new FileName(application, name));
+        Loaded found = find.apply(view.locate(application, name));
         if (found == null) return Optional.empty();
         ParsedRelease top = found.parsed();
         if (top.absent()) return Optional.empty();
         FileContent content = top.content();
+        if (isFlags(name, content)) return Optional.of(FlagSources.toText(name, content));
         boolean asWritten = view.reader().asWritten();
         if (!asWritten && found.imports().isEmpty() && !found.refers()) return Optional.of(content);
         List<FileLayer> layers = new ArrayList<>();
@@ -104,9 +106,18 @@ final class Contents {
                 asWritten ? layers : List.of()));
     }
 
+    /** Returns whether the reader gets a file as feature flags, and so without its keys. */
+    private boolean isFlags(String name, FileContent content) {
+        Map<String, String> keys = content.keys();
+        return view.flags().includes(name)
+                && (!name.equals(FlagSources.FILE) || (keys != null && FlagSources.areFlags(keys)));
+    }
+
     /** Returns a file's unresolved keys with the source of each; empty if it has no keys. */
     Optional<EffectiveKeys> effective(String name) {
-        return Optional.ofNullable(layer(new FileName(application, name)))
+        ParsedRelease top = parsed(view.locate(application, name));
+        if (top == null || isFlags(name, top.content())) return Optional.empty();
+        return Optional.ofNullable(layer(view.locate(application, name)))
                 .map(layer -> EffectiveKeys.of(layer, this::layer));
     }
 
@@ -146,7 +157,7 @@ final class Contents {
         if (all == null) {
             long parsedBytes = 0;
             for (String each : names) {
-                Loaded loaded = view.sees(each) ? find.apply(new FileName(application, each)) : null;
+                Loaded loaded = view.sees(each) ? find.apply(view.locate(application, each)) : null;
                 if (loaded != null) parsedBytes += loaded.parsed().bytes();
             }
             admit.accept(parsedBytes);
@@ -159,7 +170,7 @@ final class Contents {
 
     /** Whether the file, or one that it imports, holds placeholders. */
     boolean refers(String name) {
-        return refers(new FileName(application, name), new HashSet<>());
+        return refers(view.locate(application, name), new HashSet<>());
     }
 
     private boolean refers(FileName name, Set<FileName> seen) {
@@ -170,13 +181,13 @@ final class Contents {
 
     /** Returns the secrets of a file that the reader does not get, because they have no value. */
     List<String> listWithheld(String name) {
-        ParsedRelease loaded = parsed(new FileName(application, name));
+        ParsedRelease loaded = parsed(view.locate(application, name));
         return loaded == null ? List.of() : loaded.withheld();
     }
 
     /** Returns the cluster that the reader gets a file from; empty if there is no such file. */
     Optional<String> cluster(String name) {
-        return Optional.ofNullable(parsed(new FileName(application, name)))
+        return Optional.ofNullable(parsed(view.locate(application, name)))
                 .map(each -> each.content().cluster());
     }
 }

@@ -7,6 +7,7 @@ import dev.attune.config.resolve.FileName;
 import dev.attune.config.resolve.Layer;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FlagSources;
 import dev.attune.services.keyspace.Keyspace;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -83,13 +84,20 @@ public final class ImpactAnalyzer {
 
         CompletableFuture<Void> visit(String application, List<InstanceRecord> instances) {
             ApplicationReader reader = new ApplicationReader(keyspace, cache, environment, application);
+            Set<String> flags = files.stream().anyMatch(FlagSources::isShared)
+                            && instances.stream()
+                                    .anyMatch(each ->
+                                            FlagSources.of(each.spec().labels()).shared())
+                    ? Set.of(FlagSources.SHARED_APPLICATION)
+                    : Set.of();
             // Only the first read asks the leader, which may be far away.
             if (revision == 0)
-                return reader.load(Set.of(), Set.of()).thenCompose(read -> evaluate(application, read, instances));
+                return reader.load(flags, Set.of()).thenCompose(read -> evaluate(application, read, instances));
             return sources.isIndependent(environment, application, owners, revision)
-                    .thenCompose(independent -> independent
+                    .thenCompose(independent -> independent && flags.isEmpty()
                             ? CompletableFuture.completedFuture(null)
-                            : reader.loadAtLeast(revision).thenCompose(read -> evaluate(application, read, instances)));
+                            : reader.loadAtLeast(revision, flags)
+                                    .thenCompose(read -> evaluate(application, read, instances)));
         }
 
         private CompletableFuture<Void> evaluate(
@@ -149,24 +157,37 @@ public final class ImpactAnalyzer {
         return state;
     }
 
-    /** The parameters that determine an instance's files: its overlays, file names and canary releases. */
-    private record LookupKey(String cluster, String dataCenter, List<String> files, CanarySelection selection) {
+    /** The parameters that determine an instance's files: its overlays, file names, flags and canary releases. */
+    private record LookupKey(
+            String cluster, String dataCenter, List<String> files, FlagSources flags, CanarySelection selection) {
         static LookupKey of(ApplicationState state, InstanceRecord instance) {
             InstanceRecord.Spec spec = instance.spec();
-            return new LookupKey(spec.cluster(), spec.dataCentre(), instance.files(), state.selection(spec.toSpec()));
+            return new LookupKey(
+                    spec.cluster(),
+                    spec.dataCentre(),
+                    instance.files(),
+                    FlagSources.of(spec.labels()),
+                    state.selection(spec.toSpec()));
         }
     }
 
     private static boolean touches(ApplicationState state, Coordinate file, LookupKey lookup) {
-        ViewKey view = new ViewKey(Lookup.order(lookup.cluster, lookup.dataCenter), new TreeSet<>(lookup.files));
+        ViewKey view = new ViewKey(
+                Lookup.order(lookup.cluster, lookup.dataCenter),
+                new TreeSet<>(lookup.files),
+                Reader.PLAIN,
+                lookup.flags);
         Contents contents = state.contents(view, lookup.selection);
         List<String> clusters = view.clusters();
         int position = clusters.indexOf(file.cluster());
         if (position < 0) return false;
         FileName name = new FileName(file.application(), file.file());
-        if (file.application().equals(state.application()) && view.sees(file.file())) {
+        boolean isSharedFlags = lookup.flags.shared() && FlagSources.isShared(file);
+        if (isSharedFlags || (file.application().equals(state.application()) && view.sees(file.file()))) {
             // An overlay with higher precedence hides the change.
-            int winner = contents.cluster(file.file()).map(clusters::indexOf).orElse(Integer.MAX_VALUE);
+            int winner = contents.cluster(isSharedFlags ? FlagSources.SHARED_FILE : file.file())
+                    .map(clusters::indexOf)
+                    .orElse(Integer.MAX_VALUE);
             if (position <= winner) return true;
         }
         for (String each : state.names()) {

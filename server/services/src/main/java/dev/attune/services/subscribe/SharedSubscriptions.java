@@ -13,6 +13,7 @@ import dev.attune.http.memory.Reservation;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Placeholders;
 import dev.attune.model.config.ProfileFiles;
@@ -139,7 +140,8 @@ public final class SharedSubscriptions implements SubscriptionService {
         return new ViewKey(
                 Lookup.order(spec.cluster(), spec.dataCentre()),
                 criteria.files(),
-                new Reader(caller.rights(), criteria.asWritten()));
+                new Reader(caller.rights(), criteria.asWritten()),
+                FlagSources.of(caller.limitFlags(spec).labels()));
     }
 
     private void auditSecrets(Principal caller, SubscriptionMessage message) {
@@ -225,7 +227,7 @@ public final class SharedSubscriptions implements SubscriptionService {
         Reservation held = memory.responses().reservation();
         return admit(instance, held)
                 .thenCompose(reserved ->
-                        createCountedReader(instance, held, reserved).loadAtLeast(0))
+                        createCountedReader(instance, held, reserved).loadAtLeast(0, Set.of()))
                 .thenCompose(read -> build(read, () -> {
                     ApplicationState state = ImpactAnalyzer.state(instance.application(), read, cache);
                     List<String> names =

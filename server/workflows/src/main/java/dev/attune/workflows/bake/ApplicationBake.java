@@ -15,6 +15,7 @@ import dev.attune.health.bake.WriteExcuse;
 import dev.attune.health.bake.WriteFacts;
 import dev.attune.health.compare.Harm;
 import dev.attune.health.work.TrafficLog;
+import dev.attune.model.config.FlagSources;
 import dev.attune.services.bake.BakeRecord;
 import dev.attune.services.bake.HarmReport;
 import dev.attune.services.instances.OpenCrashes;
@@ -38,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 final class ApplicationBake {
     // A version that arrived this shortly before the write may still be spreading.
     private static final int DEPLOYMENT_STEPS = 12;
+
+    // The harm of a flag that changed this shortly before a write cannot be told from the write's.
+    private static final int FLAG_STEPS = 3;
 
     private static final int REACTION_LENGTH_MAX = 160;
 
@@ -309,6 +313,7 @@ final class ApplicationBake {
         TracedWrite write = Objects.requireNonNull(writes.get(choice.write().getAsLong()));
         boolean followsRepair = bake.listRepairs().stream().anyMatch(each -> each > write.revision());
         Optional<String> objection = AutomaticUndo.findObjection(view, write, deployed)
+                .or(() -> findDoubtOfFlags(view, write))
                 .or(() -> Optional.of("a repair is still being delivered").filter(any -> isRepairInProgress(view)))
                 .or(() -> context.undo().run(write, reason, followsRepair));
         if (objection.isEmpty()) {
@@ -316,6 +321,19 @@ final class ApplicationBake {
             if (bake.mayBeIntended()) reporter.offerRepetition(write.revision());
         }
         return objection;
+    }
+
+    /** Clients of OFREP and flagd are known only by their tokens. */
+    private Optional<String> findDoubtOfFlags(StoreView view, TracedWrite write) {
+        FileUsers users = new FileUsers(view, application.environment());
+        String name = application.application();
+        if (write.files().stream().noneMatch(each -> users.surelyUses(name, each.file()))
+                && write.files().stream().anyMatch(each -> users.uses(name, each.file())))
+            return Optional.of("it may not read these flags: other applications have the same token");
+        return users.mayHaveNewFlags(name, write.timeMillis() - steps.times(FLAG_STEPS))
+                ? Optional.of("it may read flags that have changed too (see: attune history "
+                        + application.environment() + "/" + FlagSources.SHARED_APPLICATION + ")")
+                : Optional.empty();
     }
 
     /** Anybody who may report can claim harm. That alone must not undo the files of other applications. */

@@ -1,26 +1,70 @@
 package dev.attune.workflows.bake;
 
+import dev.attune.config.instance.FlagUse;
+import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FlagSources;
 import dev.attune.services.imports.ImportGraph;
 import dev.attune.services.keyspace.StoreView;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** Finds the applications of an environment that use a file. An instance serves one view. Not thread-safe; blocks. */
 final class FileUsers {
     private final StoreView view;
+    private final String environment;
     private final ImportGraph graph;
     private final Map<String, Set<Coordinate>> used = new HashMap<>();
 
     FileUsers(StoreView view, String environment) {
         this.view = view;
+        this.environment = environment;
         this.graph = new ImportGraph(view, environment);
     }
 
-    /** Returns whether a file is one of the application's, or one that it imports. */
+    /** Returns whether a file is one of the application's, one that it imports, or has flags that it or its token reads. */
     boolean uses(String application, Coordinate file) {
+        return ownsOrImports(application, file)
+                || (file.file().equals(FlagSources.FILE)
+                        && graph.listFlagOwners(application).contains(file.application()));
+    }
+
+    /** Like {@link #uses}, but a token that several applications have says nothing about any of them. */
+    boolean surelyUses(String application, Coordinate file) {
+        if (ownsOrImports(application, file)) return true;
+        List<FlagUse> all = file.file().equals(FlagSources.FILE) ? listUses(file.application()) : List.of();
+        return all.stream()
+                .filter(each -> each.reader().equals(application))
+                .anyMatch(each -> each.token().isEmpty() || countReaders(all, each.token()) == 1);
+    }
+
+    /** Returns whether the shared flags have changed since a time, and the application may be the unknown holder of a token that reads them. */
+    boolean mayHaveNewFlags(String application, long sinceMillis) {
+        if (graph.listFlagOwners(application).contains(FlagSources.SHARED_APPLICATION)) return false;
+        List<FlagUse> all = listUses(FlagSources.SHARED_APPLICATION);
+        return all.stream().anyMatch(each -> countReaders(all, each.token()) == 0)
+                && graph.files(FlagSources.SHARED_APPLICATION).entrySet().stream()
+                        .anyMatch(each -> FlagSources.isShared(each.getKey())
+                                && each.getValue().timeMillis() >= sinceMillis);
+    }
+
+    private List<FlagUse> listUses(String owner) {
+        return view.range(FlagUse.range(new InstanceScope(environment, ""))).stream()
+                .map(each -> FlagUse.Stored.decode(each).use())
+                .filter(each -> each.owner().equals(owner))
+                .toList();
+    }
+
+    private static long countReaders(List<FlagUse> all, String token) {
+        return all.stream()
+                .filter(each -> each.token().equals(token) && !each.reader().isEmpty())
+                .count();
+    }
+
+    private boolean ownsOrImports(String application, Coordinate file) {
         if (file.application().equals(application)) return true;
         // A file without settings is private.
         return view.get(FileSettings.key(file.environment(), file.application(), file.file()))

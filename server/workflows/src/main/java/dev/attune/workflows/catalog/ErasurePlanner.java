@@ -45,6 +45,7 @@ final class ErasurePlanner {
             "apply/file",
             "bake",
             "emergency",
+            "flag-use",
             "harm",
             "hiding-rule",
             "launch-crash",

@@ -74,7 +74,7 @@ final class HistoryPageBuilder {
     /** Returns the files of other applications that the readable files import. */
     private Set<Coordinate> findImported() {
         return new ImportGraph(view, query.environment())
-                        .findUsedBy(
+                        .findReadBy(
                                 query.application(),
                                 (file, pointer) -> permissions.allows(Verb.READ, file) ? pointer.served() : Set.of())
                         .keySet()

@@ -24,6 +24,7 @@ final class DayRun {
 
     final DayKind.Size size;
     final long dice;
+    final DayFlag flag;
     final VirtualLeader leader;
     final List<DayWrite> writes = new ArrayList<>();
 
@@ -43,6 +44,11 @@ final class DayRun {
     private int disturbedAt = Integer.MIN_VALUE;
 
     DayRun(DayKind kind, int seed) {
+        this(kind, seed, DayFlag.NONE);
+    }
+
+    DayRun(DayKind kind, int seed, DayFlag flag) {
+        this.flag = flag;
         this.kind = kind;
         SplittableRandom random = new SplittableRandom(((long) kind.name().hashCode() << 32) + seed).split();
         size = kind.size().apply(random);
@@ -50,7 +56,7 @@ final class DayRun {
         time = new VirtualTime(START_MILLIS + 1_000L * random.nextInt(10));
         for (DayKind.Write each : kind.writes()) writes.add(new DayWrite(this, writes.size(), each, random));
         leader = new VirtualLeader(
-                time, writes.stream().map(each -> each.key() + "=1\n").collect(Collectors.joining()));
+                time, writes.stream().map(each -> each.key() + "=1\n").collect(Collectors.joining()), flag);
         usual.add(new Moment.Flow("GET /orders", 200, size.rareRoutes() == 0 ? 0.67 : 0.47, 0.04));
         usual.add(new Moment.Flow(Moment.ITEM, 200, 0.3, 0.08));
         usual.add(new Moment.Flow(Moment.PAY, 200, random.nextDouble(0.01, 0.05), 0.15));
@@ -116,7 +122,8 @@ final class DayRun {
             readRevision = leader.revision();
             // An undo comes with its finding, so this is judged by the values of the second before.
             leader.findHarm().ifPresent(this::judge);
-            List<HistoryPage.Write> history = leader.listWrites();
+            List<HistoryPage.Write> history = leader.listWrites(
+                    flag.path() == DayFlag.Path.UNREAD && flag.write() >= 0 ? "" : VirtualLeader.FILE.application());
             writes.forEach(each -> each.readFrom(history));
             readReport();
         }

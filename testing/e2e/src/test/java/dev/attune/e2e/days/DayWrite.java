@@ -51,7 +51,8 @@ final class DayWrite {
         if (madeAt == NEVER) day.tell(author() + " sets " + key() + " (" + plan.truth() + ")");
         madeAt = Math.min(madeAt, day.now());
         try {
-            day.leader.set(author(), key(), NEW_VALUE);
+            if (number == day.flag.write()) day.leader.setFlag(author(), true);
+            else day.leader.set(author(), key(), NEW_VALUE);
             isStored = true;
         } catch (AttuneException e) {
             if (e.code() != ErrorCode.OVERLOADED) throw e;

@@ -1,6 +1,10 @@
 package dev.attune.e2e.days;
 
+import dev.attune.model.Bytes;
+import dev.attune.model.config.FileContent;
+import dev.attune.model.config.FlagSources;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -49,16 +53,31 @@ final class ShopInstance {
             gotSeconds.clear();
         } else if (session == null) {
             meters = new ShopMeters(random, day.size.rate());
-            session = new ShopSession(day.leader, "i" + number, this::apply);
+            session = new ShopSession(day.leader, "i" + number, day.flag.path() == DayFlag.Path.PROVIDER, this::apply);
         } else {
             if (Math.floorMod(day.now(), REPORT_SECONDS) == phase) meters.reportTo(session);
             meters.record(moment);
+            if (day.flag.path() == DayFlag.Path.OFREP) applyFlags(day.leader.readFlags());
         }
     }
 
-    private void apply(Map<String, String> keys) {
-        for (DayWrite each : day.writes)
-            if (DayWrite.NEW_VALUE.equals(keys.get(each.key()))) gotSeconds.putIfAbsent(each.number, day.now());
-            else gotSeconds.remove(each.number);
+    private void apply(FileContent file) {
+        if (FlagSources.isText(file)) applyFlags(file.text());
+        else
+            for (DayWrite each : day.writes)
+                if (each.number != day.flag.write())
+                    note(
+                            each.number,
+                            DayWrite.NEW_VALUE.equals(
+                                    Objects.requireNonNull(file.keys()).get(each.key())));
+    }
+
+    private void applyFlags(Bytes content) {
+        note(day.flag.write(), content.toUtf8().equals(DayFlag.toContent(true)));
+    }
+
+    private void note(int write, boolean hasValue) {
+        if (hasValue) gotSeconds.putIfAbsent(write, day.now());
+        else gotSeconds.remove(write);
     }
 }

@@ -15,8 +15,6 @@ import dev.attune.services.subscribe.SubscriptionMessage;
 import dev.attune.services.subscribe.SubscriptionService;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -25,7 +23,7 @@ import java.util.function.Consumer;
 final class ShopSession {
     private final VirtualLeader leader;
     private final InstanceSpec spec;
-    private final Consumer<Map<String, String>> application;
+    private final Consumer<FileContent> application;
     private final InstanceRegistry.Entry entry;
     private final VoterConnection voter;
     private final SubscriptionService.Subscription subscription;
@@ -33,11 +31,12 @@ final class ShopSession {
     private boolean hasStarted;
     private int updates;
 
-    /** @param application gets the keys of each update */
-    ShopSession(VirtualLeader leader, String id, Consumer<Map<String, String>> application) {
+    /** @param application gets each file of an update */
+    ShopSession(VirtualLeader leader, String id, boolean readsFlags, Consumer<FileContent> application) {
         this.leader = leader;
         this.application = application;
-        spec = InstanceSpec.of(id, VirtualLeader.FILE.environment(), VirtualLeader.FILE.application());
+        var plain = InstanceSpec.of(id, VirtualLeader.FILE.environment(), VirtualLeader.FILE.application());
+        spec = readsFlags ? plain.readingFlags() : plain;
         entry = leader.directory.local().joined(VirtualLeader.OPERATOR, spec, Set.of(), true);
         voter = new VoterConnection(entry, true);
         var criteria = new SubscriptionService.Criteria(spec, Set.of(), false, 0, true, null);
@@ -52,9 +51,10 @@ final class ShopSession {
     private boolean receive(SubscriptionMessage message) {
         if (!hasStarted) return beforeStart.add(message);
         if (message instanceof SubscriptionMessage.Directed directed) return voter.offer(respond(directed.directive()));
-        for (FileContent file : message.findDelivered().orElseThrow().update().files()) {
-            updates++;
-            application.accept(Objects.requireNonNull(file.keys()));
+        List<FileContent> files = message.findDelivered().orElseThrow().update().files();
+        if (!files.isEmpty()) updates++;
+        for (FileContent file : files) {
+            application.accept(file);
             voter.report(List.of(new ClientFrame.FileState(file.file(), file.release(), true, "")), List.of());
         }
         return true;

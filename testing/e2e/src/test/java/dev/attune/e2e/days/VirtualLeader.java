@@ -19,6 +19,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.InstanceSpec;
 import dev.attune.rollout.write.VoterRoster;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.audit.AuditIndex;
@@ -34,6 +35,7 @@ import dev.attune.services.crashes.CrashDetector;
 import dev.attune.services.crashes.LostConnections;
 import dev.attune.services.delivery.CheckedDelivery;
 import dev.attune.services.delivery.ImpatientDelivery;
+import dev.attune.services.instances.FlagUseRecorder;
 import dev.attune.services.instances.InstanceAnnouncer;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstancePeers;
@@ -78,6 +80,7 @@ import java.util.stream.Collectors;
 /** A single node without listeners and disks, wired as the product wires it. The environment of the shop is protected, with the defaults. */
 final class VirtualLeader implements VotePeers, VoterCensus.Members, PeerChannel {
     static final Coordinate FILE = new Coordinate("prod", "shop", "default", "app.properties");
+    static final Coordinate FLAGS = new Coordinate("prod", "flags", "default", "flags.json");
     static final Principal OPERATOR = administrator("operator");
 
     private static final MemberId SELF = new MemberId("n1");
@@ -104,7 +107,7 @@ final class VirtualLeader implements VotePeers, VoterCensus.Members, PeerChannel
     private final FileServices files;
     private final Autopilot autopilot;
 
-    VirtualLeader(VirtualTime time, String content) {
+    VirtualLeader(VirtualTime time, String content, DayFlag flag) {
         this.time = time;
         clock = time.clock();
         audit = new Audit(clock);
@@ -142,12 +145,21 @@ final class VirtualLeader implements VotePeers, VoterCensus.Members, PeerChannel
         every(1, () -> announcer.tick().join());
 
         files.publisher().publish(OPERATOR, FILE, Bytes.utf8(content), WriteOptions.because(""));
+        if (flag.write() >= 0) addFlags(flag.path());
         var protection = new DeliveryDefaults(null, 2, true, Map.of());
         new SettingsService(store, audit)
                 .updateEnvironment(
                         OPERATOR,
                         FILE.environment(),
                         _ -> new EnvironmentSettings(0, null, 0, 0, null, false, protection, null, null, null));
+    }
+
+    private void addFlags(DayFlag.Path path) {
+        setFlag(OPERATOR.name(), false);
+        every(FlagUseRecorder.ROUND_SECONDS, new FlagUseRecorder(store, directory.local(), clock)::runRound);
+        var client = new InstanceSpec(
+                "openfeature:a", "prod", "flags", "default", "", "", Map.of("client", FlagUseRecorder.REMOTE_CLIENT));
+        if (path == DayFlag.Path.OFREP) directory.local().follows(OPERATOR, client, Set.of(FLAGS.file()));
     }
 
     private RolloutParts startRollouts() {
@@ -210,6 +222,16 @@ final class VirtualLeader implements VotePeers, VoterCensus.Members, PeerChannel
         files.publisher().set(administrator(author), FILE, key, value, WriteOptions.because(""));
     }
 
+    void setFlag(String author, boolean isOn) {
+        files.publisher()
+                .publish(administrator(author), FLAGS, Bytes.utf8(DayFlag.toContent(isOn)), WriteOptions.because(""));
+    }
+
+    /** Returns the content of the shared flags that a remote client gets. */
+    Bytes readFlags() {
+        return files.reader().read(OPERATOR, FLAGS, ReadLevel.STALE).release().text();
+    }
+
     void addGuard(ProtectionGuard guard) {
         new SettingsService(store, audit)
                 .updateEnvironment(
@@ -227,9 +249,9 @@ final class VirtualLeader implements VotePeers, VoterCensus.Members, PeerChannel
                         new AlertNotification(List.of(new AlertNotification.Entry(name, name, isFiring))));
     }
 
-    List<HistoryPage.Write> listWrites() {
+    List<HistoryPage.Write> listWrites(String application) {
         return new HistoryService(store, files.pipeline().rolloutIndex(), index, clock)
-                .list(OPERATOR, new HistoryQuery(FILE.environment(), FILE.application(), "", "", 0, Long.MAX_VALUE, 20))
+                .list(OPERATOR, new HistoryQuery(FILE.environment(), application, "", "", 0, Long.MAX_VALUE, 20))
                 .writes();
     }
 

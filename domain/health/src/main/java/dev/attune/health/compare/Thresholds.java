@@ -198,6 +198,10 @@ public record Thresholds(Proof proof, List<Line> lines, boolean isSure, boolean 
                     || each.symptom() == REDIRECTS
                     || each.symptom() == Symptom.SILENT));
 
+    /** More users of a flag's variant are affected than of its other variants. Each user is one request here, and a few cannot decide. */
+    public static final Thresholds VARIANT =
+            row(Proof.CERTAIN, new Line(REQUESTS, new ShareDetector(FAILS, 0.01, ANY, 3), 0, 0));
+
     /**
      * One limit.
      *

@@ -7,6 +7,7 @@ public enum WarningCode {
     // Evident accidents, which are refused unless they are accepted
     BREAKS_FILES,
     EMPTY_CONTENT,
+    FLAG_IN_USE,
     HIDES_KEYS,
     SIMILAR_NAME,
     UNKNOWN_ENVIRONMENT,

@@ -1,5 +1,7 @@
 package dev.attune.autopilot.signals;
 
+import dev.attune.model.flags.FlagReport;
+import dev.attune.health.flags.FlagLog;
 import dev.attune.config.record.Excerpts;
 import dev.attune.health.verdict.NewErrors;
 import dev.attune.health.verdict.StageEvidence.NewError;
@@ -73,6 +75,7 @@ final class AppSignals {
     private final CanaryErrors canaryErrors = new CanaryErrors();
     private final Deployments deployments;
     private final SenderClaims claims;
+    private final FlagLog flags;
     // When each sender last matched more than one instance, or had a rival.
     private final Map<String, Long> ambiguous = new HashMap<>();
     // The instances whose series are imported.
@@ -101,6 +104,7 @@ final class AppSignals {
         this.logs = new LogSignals(templates);
         this.deployments = new Deployments(nowMillis);
         this.claims = new SenderClaims(steps.times(SILENT_STEPS_MAX));
+        this.flags = new FlagLog(steps);
         this.traffic = new TrafficLog(steps, steps.at(nowMillis));
         this.recorder = new TrafficRecorder(traffic);
         store.passRequestsTo(recorder);
@@ -209,8 +213,11 @@ final class AppSignals {
         // Histograms go first, so that their counts and sums are not taken for counters of their own.
         for (boolean histograms : new boolean[] {true, false})
             for (Measurement each : batch.measurements())
-                if (each.value() instanceof Measurement.Histogram == histograms)
+                if (each.value() instanceof Measurement.Histogram == histograms
+                        && !each.name().equals(FlagReport.METRIC))
                     outcomes.merge(offer(each, instance, nowMillis), 1L, Long::sum);
+        for (Measurement each : batch.measurements())
+            FlagReport.read(each).ifPresent(report -> flags.add(report, room.kept() > 0, nowMillis));
         long counted = 0;
         // A line can add a template, and counters for its instance.
         if (room.kept() > 0 || (joined && room.growth() > 0)) {
@@ -299,6 +306,7 @@ final class AppSignals {
         droppedMetrics = store.listDroppedMetrics(nowMillis - DROPPED_MILLIS);
         canaryErrors.expire(nowMillis);
         claims.expire(nowMillis);
+        flags.expire(nowMillis);
         ambiguous.values().removeIf(each -> each < nowMillis - store.steps().times(SILENT_STEPS_MAX));
         unconnected.entrySet().removeIf(each -> {
             boolean silent = each.getValue() < nowMillis - SILENT_MILLIS;
@@ -328,6 +336,7 @@ final class AppSignals {
                 + recorder.bytes()
                 + deployments.bytes()
                 + claims.bytes()
+                + flags.bytes()
                 + (SOURCE_BYTES + 3L * idLengthMax) * sources.size();
     }
 
@@ -337,6 +346,7 @@ final class AppSignals {
         if (logCounterBytes > store.bytes()) dropLogCounters();
         if (eviction.losesData()) traffic.dropRoutes();
         if (eviction.losesData()) recorder.dropOtherWork();
+        if (eviction.losesData()) flags.forgetWork();
         if (eviction.losesData()) deployments.shrinkTo(deployments.bytes() + target - bytes());
         store.shrinkTo(store.bytes() + target - bytes(), eviction, nowMillis);
     }
@@ -369,6 +379,10 @@ final class AppSignals {
         return reader.apply(traffic);
     }
 
+    synchronized <T> T readFlags(Function<FlagLog, T> reader) {
+        return reader.apply(flags);
+    }
+
     long heardMillis() {
         return heardMillis;
     }
@@ -382,6 +396,7 @@ final class AppSignals {
     synchronized Set<String> listStoredMetrics() {
         Set<String> names = new HashSet<>(store.listHistogramSums());
         names.addAll(recorder.listMetrics());
+        names.add(FlagReport.METRIC);
         interests.selectors().forEach(each -> names.add(each.metric()));
         return names;
     }

@@ -1,5 +1,11 @@
 package dev.attune.autopilot.wiring;
 
+import dev.attune.autopilot.flags.FlagUseRecorder;
+import dev.attune.autopilot.flags.FlagGuard;
+import dev.attune.autopilot.flags.FlagUsageService;
+import dev.attune.autopilot.flags.FlagUsageRoutes;
+import dev.attune.autopilot.flags.VariantRollback;
+import dev.attune.autopilot.signals.LeaderFlagLogs;
 import dev.attune.autopilot.imports.PrometheusImport;
 import dev.attune.autopilot.otlp.OtlpRoutes;
 import dev.attune.autopilot.prometheus.AlertRoutes;
@@ -209,6 +215,7 @@ final class AutopilotWiring implements Autopilot {
             public void start(RouteTable table, LeaderScheduler leader) {
                 startIngestion(table, leader);
                 startCanaryAnalysis(rollouts, leader);
+                startFlagGuard(rollouts, table, leader);
                 tuning.mount(table);
                 leader.every(1, "tuning", tuning::runIteration);
             }
@@ -236,6 +243,14 @@ final class AutopilotWiring implements Autopilot {
                         Duration.ofMillis(host.steps().millis()),
                         host.memory().requests())
                 .start(host.timer());
+    }
+
+    private void startFlagGuard(RolloutParts rollouts, RouteTable table, LeaderScheduler leader) {
+        LeaderFlagLogs logs = new LeaderFlagLogs(signals.signals());
+        VariantRollback rollback = new VariantRollback(sources.files().pipeline(), rollouts.rollouts(), new Audit(clock));
+        new FlagUsageRoutes(new FlagUsageService(reads, signals, logs, clock)).mount(table);
+        leader.every(1, "flag-guard", new FlagGuard(reads, logs, rollback, clock)::runRound);
+        leader.every(1, "flag-uses", new FlagUseRecorder(reads, logs, clock)::runRound);
     }
 
     private void startCanaryAnalysis(RolloutParts rollouts, LeaderScheduler leader) {

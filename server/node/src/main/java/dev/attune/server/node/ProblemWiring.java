@@ -1,5 +1,6 @@
 package dev.attune.server.node;
 
+import dev.attune.services.flags.FlagFinding;
 import dev.attune.http.RouteTable;
 import dev.attune.server.membership.LeaderTasks;
 import dev.attune.server.session.OutdatedClients;
@@ -66,6 +67,7 @@ final class ProblemWiring {
         shared.add("channels", new FailingChannels(store));
         shared.add("access keys", AccessKeys.createProblemSource(store));
         shared.add("bake times", new OpenHarm(store));
+        shared.add("flags", FlagFinding.createProblemSource(store));
         shared.add("schedules", new HeldSchedules(store));
         shared.add("upgrade", UpgradeService.createProblemSource(store));
         shared.add("releases", OutdatedMembers.of(core));

@@ -53,8 +53,12 @@ final class AccidentCheck {
     private static void check(ResolvedEdit resolved, Batch batch) {
         FileEdit edit = resolved.edit();
         NextContent content = resolved.content();
-        if (content == null || edit instanceof FileEdit.EditKeys || goesBack(resolved, batch)) return;
         FileSnapshot snapshot = resolved.snapshot();
+        boolean deletes = edit instanceof FileEdit.Delete && batch.metadata().kind() != ReleaseKind.ROLLBACK;
+        if (deletes) FlagRemovalCheck.run(snapshot, null, batch.metadata().timeMillis());
+        if (content == null || goesBack(resolved, batch)) return;
+        FlagRemovalCheck.run(snapshot, content, batch.metadata().timeMillis());
+        if (edit instanceof FileEdit.EditKeys) return;
         if (snapshot.current() > 0) {
             checkEmptiness(snapshot, content);
             return;

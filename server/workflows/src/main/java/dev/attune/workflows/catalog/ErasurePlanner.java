@@ -45,6 +45,8 @@ final class ErasurePlanner {
             "apply/file",
             "bake",
             "emergency",
+            "flag-evaluated",
+            "flag-harm",
             "flag-use",
             "harm",
             "hiding-rule",

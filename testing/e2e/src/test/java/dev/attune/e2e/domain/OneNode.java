@@ -37,6 +37,11 @@ final class OneNode implements AutoCloseable {
 
     /** Starts a centre whose secret values are sealed with this key. */
     static OneNode start(Path directory, String name, String secretKey, ForeignProtocol... protocols) throws Exception {
+        return start(directory, name, secretKey, Steps.DEFAULT, protocols);
+    }
+
+    static OneNode start(Path directory, String name, String secretKey, Steps steps, ForeignProtocol... protocols)
+            throws Exception {
         Path data = Files.createDirectories(directory.resolve(name));
         Path keys = data.resolve("secret-keys");
         Files.createFile(keys, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -47,7 +52,7 @@ final class OneNode implements AutoCloseable {
                         .map(each ->
                                 new FacadeOptions(each, HttpOptions.loopback(0), each.settings(), Optional.empty()))
                         .toList(),
-                Steps.DEFAULT,
+                steps,
                 cause -> {});
         node.ready().get(60, TimeUnit.SECONDS);
         return new OneNode(directory, node, Files.readString(node.tokenFile()).strip());

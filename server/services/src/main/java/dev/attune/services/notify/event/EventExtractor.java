@@ -1,5 +1,6 @@
 package dev.attune.services.notify.event;
 
+import dev.attune.services.flags.FlagFinding;
 import dev.attune.api.health.Finding;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
@@ -46,7 +47,7 @@ public final class EventExtractor {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventExtractor.class);
     private static final Pattern SOURCE = Pattern.compile(
-            "\\x00(?:change/|harm/|instance/|launch-(?:failure|crash)/|notify/(?:alert|emergency|rules)/|file/[^/]+/[^/]+/active/|problem/|rollout/).*");
+            "\\x00(?:change/|(?:flag-)?harm/|instance/|launch-(?:failure|crash)/|notify/(?:alert|emergency|rules)/|file/[^/]+/[^/]+/active/|problem/|rollout/).*");
     private static final int NAMES_SHOWN = 5;
     private static final long CRASH_LOOP_MILLIS = 3_600_000;
 
@@ -89,6 +90,7 @@ public final class EventExtractor {
                 readPointer(FileKeys.parse(put.key()).file(), Pointer.decode(put), previous.map(Pointer::decode));
             case "change" ->
                 readChange(path[1], Change.decode(put.value()), previous.map(each -> Change.decode(each.value())));
+            case "flag-harm" -> addFlagFinding(FlagFinding.decode(put));
             case "harm" -> readHarm(HarmReport.decode(put));
             case "instance" -> readInstance(InstanceRecord.decode(put.value()));
             case "launch-failure" ->
@@ -295,6 +297,13 @@ public final class EventExtractor {
                         report.describe(),
                         Map.of("state", report.state().word(), "writes", writes))
                 .withMessage(report.advise())));
+    }
+
+    private void addFlagFinding(FlagFinding finding) {
+        Scope scope = new Scope(finding.environment(), List.of(finding.application()), List.of());
+        Map<String, String> labels = Map.of("state", finding.takenBack() ? "undone" : "worse", "flag", finding.flag());
+        found.add(new Occurrence.Plain(
+                create(EventType.HARM, scope, finding.describe(), labels).withMessage(finding.remedy())));
     }
 
     private void addAlert(String environment, String application, String policy, String kind, String message) {

@@ -1,0 +1,60 @@
+package dev.attune.autopilot.flags;
+
+import dev.attune.autopilot.signals.LeaderFlagLogs;
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.config.record.Records;
+import dev.attune.health.flags.FlagLog;
+import dev.attune.model.Bytes;
+import dev.attune.model.flags.FlagReport;
+import dev.attune.model.kv.Operation;
+import dev.attune.services.flags.FlagUses;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.ReadLevel;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** Stores the first use of a flag at once, and later ones once an hour. It runs on the leader. Not thread-safe; blocks. */
+public final class FlagUseRecorder {
+    private static final long PRECISION_MILLIS = Duration.ofHours(1).toMillis();
+
+    private final KeyspaceClient store;
+    private final LeaderFlagLogs logs;
+    private final Clock clock;
+    private long recordedMillis;
+
+    public FlagUseRecorder(KeyspaceClient store, LeaderFlagLogs logs, Clock clock) {
+        this.store = store;
+        this.logs = logs;
+        this.clock = clock;
+    }
+
+    /** Returns the uses that the leader has in memory. */
+    static List<FlagUses.Entry> listUses(FlagLog log) {
+        return log.listUses().entrySet().stream()
+                .map(each -> new FlagUses.Entry(each.getKey().flag(), each.getKey().origin(), each.getValue()))
+                .toList();
+    }
+
+    public void runRound() {
+        long now = clock.millis();
+        for (InstanceScope application : logs.listApplications()) {
+            List<FlagUses.Entry> seen = logs.read(application, FlagUseRecorder::listUses);
+            if (seen.stream().anyMatch(each -> each.lastMillis() >= recordedMillis)) record(application, seen, now);
+        }
+        recordedMillis = now;
+    }
+
+    private void record(InstanceScope application, List<FlagUses.Entry> seen, long nowMillis) {
+        Bytes key = FlagUses.key(application);
+        FlagUses stored = store.one(key, ReadLevel.STALE)
+                .map(FlagUses::decode)
+                .orElse(new FlagUses(application.application(), List.of()));
+        Map<FlagReport.Use, Long> before = stored.toMap();
+        FlagUses merged = stored.merge(seen, nowMillis);
+        if (merged.toMap().entrySet().stream()
+                .anyMatch(each -> each.getValue() - before.getOrDefault(each.getKey(), 0L) >= PRECISION_MILLIS))
+            store.run(new Operation.Txn(List.of(), List.of(Operation.Put.of(key, Records.write(merged))), List.of()));
+    }
+}

@@ -86,7 +86,8 @@ public final class FlagLog {
 
     /** Estimates its memory. */
     public long bytes() {
-        long sampled = trials.values().stream().mapToLong(FlagTrial::countSampled).sum();
+        long sampled =
+                trials.values().stream().mapToLong(FlagTrial::countSampled).sum();
         return (long) ENTRY_BYTES * (uses.size() + countVariants()) + USER_BYTES * sampled;
     }
 }

@@ -54,8 +54,8 @@ final class FlagTrial {
     FlagTrial(FlagVersion version, long stepMillis, long nowMillis) {
         this.version = version;
         this.sinceMillis = nowMillis;
-        this.windows =
-                List.of(new Window(LONG_STEPS * stepMillis, nowMillis), new Window(SHORT_STEPS * stepMillis, nowMillis));
+        this.windows = List.of(
+                new Window(LONG_STEPS * stepMillis, nowMillis), new Window(SHORT_STEPS * stepMillis, nowMillis));
     }
 
     void add(FlagReport.Work work, long nowMillis) {

@@ -75,7 +75,8 @@ final class FlagDay {
             samples.clear();
             if (log.judge(now).stream()
                     .flatMap(each -> each.variants().stream())
-                    .anyMatch(each -> each.name().equals("on") && each.verdict().isWorse())) return OptionalInt.of(second);
+                    .anyMatch(each -> each.name().equals("on") && each.verdict().isWorse()))
+                return OptionalInt.of(second);
         }
         return OptionalInt.empty();
     }

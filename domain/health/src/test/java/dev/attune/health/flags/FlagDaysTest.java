@@ -47,7 +47,9 @@ class FlagDaysTest {
     @Test
     void otherHarm_isFound() {
         Map<String, Consumer<FlagDay>> kinds = new LinkedHashMap<>();
-        kinds.put("a fifth of the users always fail", day -> day.effect = each -> each.fails |= each.isOn && each.trait < 0.2);
+        kinds.put(
+                "a fifth of the users always fail",
+                day -> day.effect = each -> each.fails |= each.isOn && each.trait < 0.2);
         kinds.put("a second slower", day -> day.effect = each -> each.seconds += each.isOn ? 1 : 0);
         kinds.put("a third fails, beside a crawler", failing(1 / 3.0).andThen(day -> day.crawlers = 1));
         kinds.put("a third fails, at 1%", failing(1 / 3.0).andThen(day -> day.share = 0.01));
@@ -82,7 +84,9 @@ class FlagDaysTest {
         kinds.put("a partial outage", day -> interrupt(day, each -> each.fails |= each.luck < 0.2));
         kinds.put("a slowdown", day -> interrupt(day, each -> each.seconds += 2));
         kinds.put("the variant is 30 ms slower", day -> day.effect = each -> each.seconds += each.isOn ? 0.03 : 0);
-        kinds.put("the variant makes five times the requests", day -> day.effect = each -> each.repeats = each.isOn ? 5 : 1);
+        kinds.put(
+                "the variant makes five times the requests",
+                day -> day.effect = each -> each.repeats = each.isOn ? 5 : 1);
         int found = 0;
         for (Map.Entry<String, Consumer<FlagDay>> each : kinds.entrySet())
             found += count(each.getKey(), 900, each.getValue().andThen(FlagDaysTest::vary));

@@ -73,8 +73,7 @@ public final class FlagGuard {
                 .map(each -> new FlagFinding(
                         application.environment(),
                         application.application(),
-                        reported.file().file().application(),
-                        reported.flag().name(),
+                        standing.version(),
                         each.name(),
                         each.verdict().harm(),
                         clock.millis(),
@@ -91,7 +90,8 @@ public final class FlagGuard {
             return report(
                     view,
                     finding,
-                    "A canary rule serves it. To drop that, run: attune canary drop " + reported.file().file() + " "
+                    "A canary rule serves it. To drop that, run: attune canary drop "
+                            + reported.file().file() + " "
                             + reported.findCanaryRule().orElseThrow());
         if (!reported.file().environment().undoesHarm())
             return report(view, finding, "The environment is not protected, so the variant stays. " + advice);
@@ -125,11 +125,21 @@ public final class FlagGuard {
             if (finding.takenBack()) confirmed.remove(stored.key());
             boolean hasEnded = finding.takenBack()
                     ? nowMillis - finding.timeMillis() > TAKEN_BACK_MILLIS
-                    : nowMillis - confirmed.computeIfAbsent(stored.key(), key -> nowMillis) > UNCONFIRMED_MILLIS;
+                    : nowMillis - confirmed.computeIfAbsent(stored.key(), key -> nowMillis) > UNCONFIRMED_MILLIS
+                            || forgetIfReplaced(finding);
             if (!hasEnded) continue;
             write(Operation.Delete.of(stored.key()));
             confirmed.remove(stored.key());
         }
+    }
+
+    private boolean forgetIfReplaced(FlagFinding finding) {
+        InstanceScope application = new InstanceScope(finding.environment(), finding.application());
+        boolean isReplaced = new Transactions(store)
+                .read(ReadLevel.STALE, view -> ReportedFlag.findServed(view, application, finding.version()))
+                .isEmpty();
+        if (isReplaced) logs.forget(application, finding.version());
+        return isReplaced;
     }
 
     private void write(Operation operation) {

@@ -20,10 +20,12 @@ public final class FlagUsageRoutes implements Routes {
 
     @Override
     public void mount(RouteTable table) {
-        table.add(Route.get("/api/v1/envs/{env}/apps/{app}/flags/usage", Permission.READ, "getFlagUsage", this::read)
-                .needs(Verb.READ)
-                .returns(200, FlagUsageResponse.class)
-                .summary("Returns which applications use the flags of this one, and how the users of each variant fare."));
+        table.add(
+                Route.get("/api/v1/envs/{env}/apps/{app}/flags/usage", Permission.READ, "getFlagUsage", this::read)
+                        .needs(Verb.READ)
+                        .returns(200, FlagUsageResponse.class)
+                        .summary(
+                                "Returns which applications use the flags of this one, and how the users of each variant fare."));
     }
 
     private Reply read(Request request) {

@@ -1,11 +1,12 @@
 package dev.attune.autopilot.flags;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.ApiValues;
 import dev.attune.api.flags.FlagUsageResponse;
-import dev.attune.autopilot.signals.SignalNode;
 import dev.attune.autopilot.signals.LeaderFlagLogs;
+import dev.attune.autopilot.signals.SignalNode;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
 import dev.attune.health.flags.FlagStanding;
@@ -23,7 +24,6 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,8 +50,8 @@ public final class FlagUsageService {
         this.store = store;
         this.node = node;
         this.clock = clock;
-        node.answer(ASK, (scope, asked) -> (ObjectNode)
-                Json.tree(Records.write(readRecent(logs, new InstanceScope(scope.environment(), scope.application())))));
+        node.answer(ASK, (scope, asked) -> (ObjectNode) Json.tree(
+                Records.write(readRecent(logs, new InstanceScope(scope.environment(), scope.application())))));
     }
 
     private static Recent readRecent(LeaderFlagLogs logs, InstanceScope owner) {

@@ -33,7 +33,8 @@ public final class FlagUseRecorder {
     /** Returns the uses that the leader has in memory. */
     static List<FlagUses.Entry> listUses(FlagLog log) {
         return log.listUses().entrySet().stream()
-                .map(each -> new FlagUses.Entry(each.getKey().flag(), each.getKey().origin(), each.getValue()))
+                .map(each ->
+                        new FlagUses.Entry(each.getKey().flag(), each.getKey().origin(), each.getValue()))
                 .toList();
     }
 

@@ -67,7 +67,8 @@ record FormerShare(FlagFile content, String flag, @Nullable Reversal reversal) {
     private static FlagFile setShare(FlagFile current, String name, String variant, double share) {
         // Several splits with different shares have no one percentage.
         if (current.require(name).shares().isEmpty()) return current.switchOff(name, null);
-        return current.setPercentage(name, variant, BigDecimal.valueOf(100 * share).setScale(3, RoundingMode.HALF_UP));
+        return current.setPercentage(
+                name, variant, BigDecimal.valueOf(100 * share).setScale(3, RoundingMode.HALF_UP));
     }
 
     /** Returns the share that a variant then has, as a percentage. */

@@ -1,14 +1,14 @@
 package dev.attune.autopilot.signals;
 
-import dev.attune.model.flags.FlagReport;
-import dev.attune.health.flags.FlagLog;
 import dev.attune.config.record.Excerpts;
+import dev.attune.health.flags.FlagLog;
 import dev.attune.health.verdict.NewErrors;
 import dev.attune.health.verdict.StageEvidence.NewError;
 import dev.attune.health.work.Conventions;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.health.work.TrafficRecorder;
 import dev.attune.health.work.WorkTimer;
+import dev.attune.model.flags.FlagReport;
 import dev.attune.model.signal.LogLine;
 import dev.attune.model.signal.Measurement;
 import dev.attune.signals.series.ComparisonSide;

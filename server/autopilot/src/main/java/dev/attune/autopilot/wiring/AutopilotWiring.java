@@ -1,11 +1,10 @@
 package dev.attune.autopilot.wiring;
 
-import dev.attune.autopilot.flags.FlagUseRecorder;
 import dev.attune.autopilot.flags.FlagGuard;
-import dev.attune.autopilot.flags.FlagUsageService;
 import dev.attune.autopilot.flags.FlagUsageRoutes;
+import dev.attune.autopilot.flags.FlagUsageService;
+import dev.attune.autopilot.flags.FlagUseRecorder;
 import dev.attune.autopilot.flags.VariantRollback;
-import dev.attune.autopilot.signals.LeaderFlagLogs;
 import dev.attune.autopilot.imports.PrometheusImport;
 import dev.attune.autopilot.otlp.OtlpRoutes;
 import dev.attune.autopilot.prometheus.AlertRoutes;
@@ -16,6 +15,7 @@ import dev.attune.autopilot.prometheus.PolledGuardProbe;
 import dev.attune.autopilot.prometheus.PrometheusClient;
 import dev.attune.autopilot.scrape.Scraper;
 import dev.attune.autopilot.signals.DroppedMetrics;
+import dev.attune.autopilot.signals.LeaderFlagLogs;
 import dev.attune.autopilot.signals.LeaderSurvey;
 import dev.attune.autopilot.signals.LeaderTraffic;
 import dev.attune.autopilot.signals.LogLineRoutes;
@@ -247,7 +247,8 @@ final class AutopilotWiring implements Autopilot {
 
     private void startFlagGuard(RolloutParts rollouts, RouteTable table, LeaderScheduler leader) {
         LeaderFlagLogs logs = new LeaderFlagLogs(signals.signals());
-        VariantRollback rollback = new VariantRollback(sources.files().pipeline(), rollouts.rollouts(), new Audit(clock));
+        VariantRollback rollback =
+                new VariantRollback(sources.files().pipeline(), rollouts.rollouts(), new Audit(clock));
         new FlagUsageRoutes(new FlagUsageService(reads, signals, logs, clock)).mount(table);
         leader.every(1, "flag-guard", new FlagGuard(reads, logs, rollback, clock)::runRound);
         leader.every(1, "flag-uses", new FlagUseRecorder(reads, logs, clock)::runRound);

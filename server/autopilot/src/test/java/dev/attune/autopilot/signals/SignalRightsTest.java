@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
+import dev.attune.autopilot.flags.FlagUsageService;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.Membership;
@@ -76,6 +77,12 @@ final class SignalRightsTest {
         matrix.row("SignalService.put/3", Set.of(Verb.ADMIN), by -> signals.put(by, ORDERS, SignalSettings.NONE));
 
         matrix.check(SignalService.class);
+
+        var flags = new FlagUsageService(
+                new KeyspaceClient(store), node, new LeaderFlagLogs(node.signals()), Clock.systemUTC());
+        ServiceMatrix ofFlags = new ServiceMatrix();
+        ofFlags.row("FlagUsageService.read/3", read, by -> flags.read(by, "prod", "orders"));
+        ofFlags.check(FlagUsageService.class);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.attune.server.node;
 
-import dev.attune.services.flags.FlagFinding;
 import dev.attune.http.RouteTable;
 import dev.attune.server.membership.LeaderTasks;
 import dev.attune.server.session.OutdatedClients;
@@ -9,6 +8,7 @@ import dev.attune.services.auth.RefusedTokens;
 import dev.attune.services.auth.TokenProblems;
 import dev.attune.services.bake.OpenHarm;
 import dev.attune.services.changes.HeldSchedules;
+import dev.attune.services.flags.FlagFinding;
 import dev.attune.services.instances.DeniedSecretMonitor;
 import dev.attune.services.instances.FlagUseRecorder;
 import dev.attune.services.instances.Instances;

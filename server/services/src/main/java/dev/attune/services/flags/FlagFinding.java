@@ -1,13 +1,14 @@
 package dev.attune.services.flags;
 
-import dev.attune.model.kv.Operation;
 import dev.attune.api.health.Finding;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Digests;
+import dev.attune.model.flags.FlagVersion;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -19,7 +20,6 @@ import dev.attune.services.problems.ProblemSource;
  * The newest variant of a flag that has done clearly worse than the others, in one application. Storing it is an event.
  *
  * @param application the one whose users were harmed
- * @param owner the application whose file defines the flag
  * @param harm the figures in words
  * @param timeMillis in epoch milliseconds
  * @param remedy what Attune has done, or what a person can do, in sentences
@@ -27,8 +27,7 @@ import dev.attune.services.problems.ProblemSource;
 public record FlagFinding(
         String environment,
         String application,
-        String owner,
-        String flag,
+        FlagVersion version,
         String variant,
         String harm,
         long timeMillis,
@@ -54,17 +53,26 @@ public record FlagFinding(
                         ProblemScope.ofApplication(each.environment, each.application),
                         Finding.problem(
                                 Finding.HARM,
-                                each.environment + "/" + each.application + " " + each.flag,
+                                each.environment + "/" + each.application + " " + each.flag(),
                                 each.describe(),
                                 each.remedy)))
                 .toList();
+    }
+
+    public String flag() {
+        return version.flag();
+    }
+
+    /** Returns the application whose file defines the flag. */
+    public String owner() {
+        return FlagReaders.findOwner(application, version.origin());
     }
 
     /** The name of a flag can have any characters. */
     public Bytes key() {
         return range(new InstanceScope(environment, application))
                 .start()
-                .concat(Bytes.utf8(Digests.sha256(Bytes.utf8(flag))));
+                .concat(Bytes.utf8(Digests.sha256(Bytes.utf8(flag()))));
     }
 
     public Operation store() {
@@ -73,11 +81,11 @@ public record FlagFinding(
 
     /** Returns the finding in one sentence. */
     public String describe() {
-        return "In " + environment + "/" + application + ", the variant " + variant + " of the flag " + flag
+        return "In " + environment + "/" + application + ", the variant " + variant + " of the flag " + flag()
                 + (takenBack ? " was" : " is") + " worse than the others: " + harm + ".";
     }
 
     public FlagFinding withRemedy(boolean isTakenBack, String sentences) {
-        return new FlagFinding(environment, application, owner, flag, variant, harm, timeMillis, isTakenBack, sentences);
+        return new FlagFinding(environment, application, version, variant, harm, timeMillis, isTakenBack, sentences);
     }
 }

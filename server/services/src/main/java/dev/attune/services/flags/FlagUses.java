@@ -48,7 +48,8 @@ public record FlagUses(String application, List<Entry> entries) {
                 application,
                 times.entrySet().stream()
                         .filter(each -> nowMillis - each.getValue() < RETAINED_MILLIS)
-                        .map(each -> new Entry(each.getKey().flag(), each.getKey().origin(), each.getValue()))
+                        .map(each ->
+                                new Entry(each.getKey().flag(), each.getKey().origin(), each.getValue()))
                         .sorted(Comparator.comparing((Entry each) -> each.origin == FlagOrigin.MISSING)
                                 .thenComparingLong(each -> -each.lastMillis)
                                 .thenComparing(Entry::flag))

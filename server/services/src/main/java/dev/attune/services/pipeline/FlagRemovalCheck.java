@@ -35,7 +35,8 @@ final class FlagRemovalCheck {
                 .ifPresent(before -> before.flags().stream().map(Flag::name).forEach(removed::add));
         if (content != null)
             FlagFile.of(content.parse())
-                    .ifPresent(after -> removed.removeIf(name -> after.find(name).isPresent()));
+                    .ifPresent(
+                            after -> removed.removeIf(name -> after.find(name).isPresent()));
         if (removed.isEmpty()) return;
 
         SortedSet<String> flags = new TreeSet<>();

@@ -48,7 +48,8 @@ final class FlagGuardTest extends SharedNodeFixture {
     }
 
     private static String toFile(int percent, int otherPercent) {
-        return "{\"flags\": {\n  \"new-ui\": " + toFlag(percent) + ",\n  \"new-ui.v2\": " + toFlag(otherPercent) + "\n}}\n";
+        return "{\"flags\": {\n  \"new-ui\": " + toFlag(percent) + ",\n  \"new-ui.v2\": " + toFlag(otherPercent)
+                + "\n}}\n";
     }
 
     private static String toFlag(int percent) {
@@ -82,7 +83,8 @@ final class FlagGuardTest extends SharedNodeFixture {
     }
 
     private FlagUsageResponse awaitUsage(String owner, Predicate<FlagUsageResponse> condition) {
-        RestClient rest = RestClient.of(node.cli().endpoints()).withToken(node.cli().token());
+        RestClient rest =
+                RestClient.of(node.cli().endpoints()).withToken(node.cli().token());
         String path = "/api/v1/envs/" + environment + "/apps/" + owner + "/flags/usage";
         return await().atMost(Duration.ofMinutes(1))
                 .until(
@@ -147,10 +149,11 @@ final class FlagGuardTest extends SharedNodeFixture {
         assertThat(finding.takenBack()).isFalse();
         assertThat(ok("get " + file)).isEqualTo(toFile(25, 5));
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> node.cli().run("", "cluster", "doctor").text().contains("the variant on of the flag new-ui"));
+                .until(() ->
+                        node.cli().run("", "cluster", "doctor").text().contains("the variant on of the flag new-ui"));
 
         ok(finding.message().substring(finding.message().indexOf("run: attune ") + "run: attune ".length()));
-        assertThat(ok("get " + file)).isNotEqualTo(toFile(25, 5));
+        awaitUsage("shop", each -> each.findings().isEmpty());
     }
 
     @Test
@@ -166,9 +169,10 @@ final class FlagGuardTest extends SharedNodeFixture {
         List<FlagUsageResponse.Variant> variants = awaitUsage(
                         "shop",
                         usage -> usage.comparisons().stream()
-                                .flatMap(each -> each.variants().stream())
-                                .mapToLong(FlagUsageResponse.Variant::work)
-                                .sum() == 400)
+                                        .flatMap(each -> each.variants().stream())
+                                        .mapToLong(FlagUsageResponse.Variant::work)
+                                        .sum()
+                                == 400)
                 .comparisons()
                 .getFirst()
                 .variants();
@@ -191,11 +195,14 @@ final class FlagGuardTest extends SharedNodeFixture {
         counter.countEvaluation("new-ui", FlagOrigin.OWN);
         counter.countEvaluation("new-uj", FlagOrigin.MISSING);
 
-        FlagUsageResponse usage = awaitUsage("shop", each -> each.uses().size() + each.missing().size() == 2);
+        FlagUsageResponse usage =
+                awaitUsage("shop", each -> each.uses().size() + each.missing().size() == 2);
         assertThat(usage.uses()).extracting("flag").containsExactly("new-ui");
         assertThat(usage.missing()).extracting("flag").containsExactly("new-uj");
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> node.dump().getOrDefault("flag-use/" + environment + "/shop/", "").contains("new-ui"));
+                .until(() -> node.dump()
+                        .getOrDefault("flag-use/" + environment + "/shop/", "")
+                        .contains("new-ui"));
 
         write("none.json", "{\"flags\": {}}");
         write("git/shop/flags.json", "{\"flags\": {}}");

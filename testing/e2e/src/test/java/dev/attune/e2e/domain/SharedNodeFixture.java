@@ -11,6 +11,7 @@ import dev.attune.cli.output.CliJson;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.harness.process.ProcessResult;
 import dev.attune.services.facade.ForeignProtocol;
+import dev.attune.signals.series.Steps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,11 @@ abstract class SharedNodeFixture {
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path temporary) throws Exception {
         directory = temporary;
-        node = OneNode.start(directory, "node", "k1 " + Centre.key(1), protocols());
+        node = OneNode.start(directory, "node", "k1 " + Centre.key(1), steps(), protocols());
+    }
+
+    Steps steps() {
+        return Steps.DEFAULT;
     }
 
     /** Returns the compatibility APIs to serve. */

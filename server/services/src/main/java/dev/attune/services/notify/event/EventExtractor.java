@@ -1,6 +1,5 @@
 package dev.attune.services.notify.event;
 
-import dev.attune.services.flags.FlagFinding;
 import dev.attune.api.health.Finding;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
@@ -24,6 +23,7 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.rollout.record.StoredReasons;
 import dev.attune.services.bake.HarmReport;
+import dev.attune.services.flags.FlagFinding;
 import dev.attune.services.notify.event.Notification.ReleasedFile;
 import dev.attune.services.problems.DatedProblem;
 import dev.attune.services.problems.OpenProblem;

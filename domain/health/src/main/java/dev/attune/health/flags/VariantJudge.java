@@ -94,7 +94,7 @@ final class VariantJudge {
     }
 
     private static Period count(Collection<Tally> users, Predicate<Tally> isAffected) {
-        long affected = users.stream().filter(isAffected).count();
+        double affected = (double) users.stream().filter(isAffected).count();
         Work work =
                 Work.of(WorkOutcome.FAILED, affected, 0).plus(Work.of(WorkOutcome.DONE, users.size() - affected, 0));
         return Period.ofStep(1, work, Map.of());

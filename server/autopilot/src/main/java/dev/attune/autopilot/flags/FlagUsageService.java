@@ -19,7 +19,7 @@ import dev.attune.services.concurrent.Futures;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.flags.FlagFinding;
 import dev.attune.services.flags.FlagReaders;
-import dev.attune.services.flags.FlagUses;
+import dev.attune.services.flags.EvaluatedFlags;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
@@ -44,7 +44,7 @@ public final class FlagUsageService {
     /** The leader's response. */
     record Recent(List<Reader> readers) {}
 
-    record Reader(String application, List<FlagUses.Entry> uses, List<FlagStanding> standings) {}
+    record Reader(String application, List<EvaluatedFlags.Entry> uses, List<FlagStanding> standings) {}
 
     public FlagUsageService(KeyspaceClient store, SignalNode node, LeaderFlagLogs logs, Clock clock) {
         this.store = store;
@@ -58,7 +58,7 @@ public final class FlagUsageService {
         return new Recent(logs.listApplications().stream()
                 .filter(FlagReaders.of(owner)::includes)
                 .map(each -> logs.read(
-                        each, log -> new Reader(each.application(), FlagUseRecorder.listUses(log), log.judge(0))))
+                        each, log -> new Reader(each.application(), EvaluatedFlagRecorder.listUses(log), log.judge(0))))
                 .filter(each -> !each.uses.isEmpty() || !each.standings.isEmpty())
                 .toList());
     }
@@ -77,7 +77,7 @@ public final class FlagUsageService {
         return new Transactions(store).read(ReadLevel.LINEARIZABLE, view -> {
             List<FlagUsageResponse.Use> uses = new ArrayList<>();
             List<FlagUsageResponse.Use> missing = new ArrayList<>();
-            for (FlagUses each : mergeUses(view, owner, readers)) {
+            for (EvaluatedFlags each : mergeUses(view, owner, readers)) {
                 if (!isVisible.test(each.application())) continue;
                 each.listOwnedBy(application).forEach(entry -> uses.add(toUse(each, entry)));
                 each.entries().stream()
@@ -100,21 +100,21 @@ public final class FlagUsageService {
         });
     }
 
-    private List<FlagUses> mergeUses(StoreView view, InstanceScope owner, List<Reader> readers) {
-        Map<String, FlagUses> all = new TreeMap<>();
-        for (KeyValue each : view.range(FlagUses.ofReaders(owner))) {
-            FlagUses stored = FlagUses.decode(each);
+    private List<EvaluatedFlags> mergeUses(StoreView view, InstanceScope owner, List<Reader> readers) {
+        Map<String, EvaluatedFlags> all = new TreeMap<>();
+        for (KeyValue each : view.range(EvaluatedFlags.ofReaders(owner))) {
+            EvaluatedFlags stored = EvaluatedFlags.decode(each);
             all.put(stored.application(), stored.merge(List.of(), clock.millis()));
         }
         for (Reader each : readers)
             all.put(
                     each.application,
-                    all.getOrDefault(each.application, new FlagUses(each.application, List.of()))
+                    all.getOrDefault(each.application, new EvaluatedFlags(each.application, List.of()))
                             .merge(each.uses, clock.millis()));
         return List.copyOf(all.values());
     }
 
-    private static boolean isStillMissing(StoreView view, String environment, FlagUses uses, FlagUses.Entry entry) {
+    private static boolean isStillMissing(StoreView view, String environment, EvaluatedFlags uses, EvaluatedFlags.Entry entry) {
         return entry.origin() == FlagOrigin.MISSING
                 && Stream.of(uses.application(), FlagSources.SHARED_APPLICATION)
                         .map(each -> FileSnapshot.read(
@@ -145,7 +145,7 @@ public final class FlagUsageService {
                                 .toList()));
     }
 
-    private static FlagUsageResponse.Use toUse(FlagUses uses, FlagUses.Entry entry) {
+    private static FlagUsageResponse.Use toUse(EvaluatedFlags uses, EvaluatedFlags.Entry entry) {
         return new FlagUsageResponse.Use(entry.flag(), uses.application(), ApiValues.time(entry.lastMillis()));
     }
 

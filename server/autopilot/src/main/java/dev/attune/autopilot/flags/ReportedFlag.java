@@ -1,5 +1,6 @@
 package dev.attune.autopilot.flags;
 
+import dev.attune.services.imports.ImportGraph;
 import dev.attune.config.flags.Flag;
 import dev.attune.config.flags.FlagFile;
 import dev.attune.config.instance.InstanceScope;
@@ -18,6 +19,11 @@ record ReportedFlag(FileSnapshot file, Flag flag, String definition) {
     /** Returns empty unless instances still get the definition: all of them, the canaries of a write, or those of a canary rule. */
     static Optional<ReportedFlag> findServed(StoreView view, InstanceScope reader, FlagVersion version) {
         String owner = FlagReaders.findOwner(reader.application(), version.origin());
+        // Anybody who may report can claim harm. That alone must not change the flags of other applications.
+        if (!owner.equals(reader.application())
+                && !new ImportGraph(view, reader.environment())
+                        .listFlagOwners(reader.application())
+                        .contains(owner)) return Optional.empty();
         FileSnapshot file = FileSnapshot.read(
                 view,
                 new FileSnapshot.SettingsCache(),

@@ -3,7 +3,7 @@ package dev.attune.autopilot.wiring;
 import dev.attune.autopilot.flags.FlagGuard;
 import dev.attune.autopilot.flags.FlagUsageRoutes;
 import dev.attune.autopilot.flags.FlagUsageService;
-import dev.attune.autopilot.flags.FlagUseRecorder;
+import dev.attune.autopilot.flags.EvaluatedFlagRecorder;
 import dev.attune.autopilot.flags.VariantRollback;
 import dev.attune.autopilot.imports.PrometheusImport;
 import dev.attune.autopilot.otlp.OtlpRoutes;
@@ -251,7 +251,7 @@ final class AutopilotWiring implements Autopilot {
                 new VariantRollback(sources.files().pipeline(), rollouts.rollouts(), new Audit(clock));
         new FlagUsageRoutes(new FlagUsageService(reads, signals, logs, clock)).mount(table);
         leader.every(1, "flag-guard", new FlagGuard(reads, logs, rollback, clock)::runRound);
-        leader.every(1, "flag-uses", new FlagUseRecorder(reads, logs, clock)::runRound);
+        leader.every(1, "evaluated-flags", new EvaluatedFlagRecorder(reads, logs, clock)::runRound);
     }
 
     private void startCanaryAnalysis(RolloutParts rollouts, LeaderScheduler leader) {

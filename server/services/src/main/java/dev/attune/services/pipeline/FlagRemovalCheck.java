@@ -11,7 +11,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FlagSources;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.services.files.FileSnapshot;
-import dev.attune.services.flags.FlagUses;
+import dev.attune.services.flags.EvaluatedFlags;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -42,9 +42,9 @@ final class FlagRemovalCheck {
         SortedSet<String> flags = new TreeSet<>();
         SortedSet<String> users = new TreeSet<>();
         InstanceScope owner = new InstanceScope(file.environment(), file.application());
-        for (KeyValue stored : snapshot.view().range(FlagUses.ofReaders(owner))) {
-            FlagUses uses = FlagUses.decode(stored);
-            for (FlagUses.Entry each : uses.listOwnedBy(file.application()))
+        for (KeyValue stored : snapshot.view().range(EvaluatedFlags.ofReaders(owner))) {
+            EvaluatedFlags uses = EvaluatedFlags.decode(stored);
+            for (EvaluatedFlags.Entry each : uses.listOwnedBy(file.application()))
                 if (removed.contains(each.flag()) && nowMillis - each.lastMillis() < USED_MILLIS) {
                     flags.add(each.flag());
                     users.add(toVisibleName(file.environment(), uses.application()));

@@ -1,5 +1,6 @@
 package dev.attune.e2e.domain;
 
+import java.nio.file.Files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -55,18 +56,22 @@ final class FlagGuardTest extends SharedNodeFixture {
     private static String toFlag(int percent) {
         return """
                 {"state": "ENABLED", "variants": {"on": true, "off": false}, "defaultVariant": "off", \
-                "targeting": {"fractional": [["on", %d], ["off", %d]]}}""".formatted(percent, 100 - percent);
+                "targeting": {"fractional": [["on", %s], ["off", %s]]}}""".formatted(percent, 100 - percent);
     }
 
     private FlagCounter connect(String application) {
+        return connect(application, node.cli().token());
+    }
+
+    private FlagCounter connect(String application, String token) {
         AttuneClient client = AttuneClient.builder()
                 .endpoints(node.cli().endpoints())
-                .token(node.cli().token())
+                .token(token)
                 .snapshotDirectory(null)
                 .signalInterval(Duration.ofMillis(500))
                 .build();
         clients.add(client);
-        Config config = client.config(InstanceSpec.of("i1", environment, application));
+        Config config = client.config(InstanceSpec.of("i1", environment, application).readingFlags());
         FlagCounter counter = new FlagCounter();
         config.signals().source(counter);
         return counter;
@@ -122,10 +127,31 @@ final class FlagGuardTest extends SharedNodeFixture {
         for (int percent : new int[] {2, 50, 25}) put(file, toFile(percent, 5));
         ok("environment protect " + environment);
 
-        serve(connect("shop"), FlagOrigin.SHARED, 3, "on");
+        FlagCounter counter = connect("shop");
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> node.dump().containsKey("flag-use/" + environment + "/shop/flags/"));
+        serve(counter, FlagOrigin.SHARED, 3, "on");
 
         assertThat(awaitFinding("flags").message()).contains(environment + "/shop", "back to 2%");
         assertThat(ok("get " + file)).isEqualTo(toFile(2, 5));
+    }
+
+    @Test
+    void applicationThatMayNotReadTheSharedFlags_cannotTakeOneBack() throws Exception {
+        file = environment + "/flags/flags.json";
+        put(file, toFile(25, 5));
+        put(environment + "/shop/flags.json", toFile(25, 5));
+        ok("environment protect " + environment);
+        ok("token create shop --grant " + environment + "/shop/*:read,report --to shop.token");
+        FlagCounter counter =
+                connect("shop", Files.readString(directory.resolve("shop.token")).strip());
+
+        serve(counter, FlagOrigin.SHARED, 1, "on");
+        serve(counter, FlagOrigin.OWN, 1, "on");
+
+        assertThat(awaitFinding("shop").takenBack()).isTrue();
+        assertThat(awaitUsage("flags", any -> true).comparisons()).isEmpty();
+        assertThat(ok("get " + file)).isEqualTo(toFile(25, 5));
     }
 
     @Test
@@ -201,7 +227,7 @@ final class FlagGuardTest extends SharedNodeFixture {
         assertThat(usage.missing()).extracting("flag").containsExactly("new-uj");
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> node.dump()
-                        .getOrDefault("flag-use/" + environment + "/shop/", "")
+                        .getOrDefault("flag-evaluated/" + environment + "/shop/", "")
                         .contains("new-ui"));
 
         write("none.json", "{\"flags\": {}}");

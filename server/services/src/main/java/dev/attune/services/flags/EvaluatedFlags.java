@@ -15,20 +15,20 @@ import java.util.List;
 import java.util.Map;
 
 /** The flags that one application has evaluated in the last 30 days. */
-public record FlagUses(String application, List<Entry> entries) {
+public record EvaluatedFlags(String application, List<Entry> entries) {
     private static final long RETAINED_MILLIS = Duration.ofDays(30).toMillis();
     private static final int ENTRIES_MAX = FlagReport.FLAGS_MAX + FlagReport.MISSING_MAX;
 
     /** @param lastMillis in epoch milliseconds */
     public record Entry(String flag, FlagOrigin origin, long lastMillis) {}
 
-    public FlagUses {
+    public EvaluatedFlags {
         entries = List.copyOf(entries);
     }
 
     /** Returns the key of an application's record, or the prefix of an environment's records. */
     public static Bytes key(InstanceScope scope) {
-        return SystemKeys.of("flag-use/" + scope.toPrefix());
+        return SystemKeys.of("flag-evaluated/" + scope.toPrefix());
     }
 
     /** Returns the keys of the applications that can read the flags of one application. */
@@ -36,15 +36,15 @@ public record FlagUses(String application, List<Entry> entries) {
         return KeyRange.prefix(key(FlagReaders.of(owner)));
     }
 
-    public static FlagUses decode(KeyValue stored) {
-        return Records.read(stored.value(), FlagUses.class);
+    public static EvaluatedFlags decode(KeyValue stored) {
+        return Records.read(stored.value(), EvaluatedFlags.class);
     }
 
     /** Returns this record with further entries, and without those that are too old. Missing flags are the first to go at the limit. */
-    public FlagUses merge(List<Entry> further, long nowMillis) {
+    public EvaluatedFlags merge(List<Entry> further, long nowMillis) {
         Map<FlagReport.Use, Long> times = toMap();
         further.forEach(each -> times.merge(new FlagReport.Use(each.flag, each.origin), each.lastMillis, Math::max));
-        return new FlagUses(
+        return new EvaluatedFlags(
                 application,
                 times.entrySet().stream()
                         .filter(each -> nowMillis - each.getValue() < RETAINED_MILLIS)

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rates at which variants are found worse, in simulated services. {@code -Dattune.flags.runs} sets the runs of each kind. */
-class FlagDaysTest {
+class VariantRatesTest {
     private static final long SEED = Long.getLong("attune.seed", 1);
     private static final int RUNS = Integer.getInteger("attune.flags.runs", 100);
     // The leader needs up to two seconds more to write the file.
@@ -89,7 +89,7 @@ class FlagDaysTest {
                 day -> day.effect = each -> each.repeats = each.isOn ? 5 : 1);
         int found = 0;
         for (Map.Entry<String, Consumer<FlagDay>> each : kinds.entrySet())
-            found += count(each.getKey(), 900, each.getValue().andThen(FlagDaysTest::vary));
+            found += count(each.getKey(), 900, each.getValue().andThen(VariantRatesTest::vary));
 
         assertThat(found).isLessThanOrEqualTo(RUNS * kinds.size() / 200);
     }

@@ -7,7 +7,7 @@ import dev.attune.health.flags.FlagLog;
 import dev.attune.model.Bytes;
 import dev.attune.model.flags.FlagReport;
 import dev.attune.model.kv.Operation;
-import dev.attune.services.flags.FlagUses;
+import dev.attune.services.flags.EvaluatedFlags;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import java.time.Clock;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Stores the first use of a flag at once, and later ones once an hour. It runs on the leader. Not thread-safe; blocks. */
-public final class FlagUseRecorder {
+public final class EvaluatedFlagRecorder {
     private static final long PRECISION_MILLIS = Duration.ofHours(1).toMillis();
 
     private final KeyspaceClient store;
@@ -24,36 +24,36 @@ public final class FlagUseRecorder {
     private final Clock clock;
     private long recordedMillis;
 
-    public FlagUseRecorder(KeyspaceClient store, LeaderFlagLogs logs, Clock clock) {
+    public EvaluatedFlagRecorder(KeyspaceClient store, LeaderFlagLogs logs, Clock clock) {
         this.store = store;
         this.logs = logs;
         this.clock = clock;
     }
 
     /** Returns the uses that the leader has in memory. */
-    static List<FlagUses.Entry> listUses(FlagLog log) {
+    static List<EvaluatedFlags.Entry> listUses(FlagLog log) {
         return log.listUses().entrySet().stream()
                 .map(each ->
-                        new FlagUses.Entry(each.getKey().flag(), each.getKey().origin(), each.getValue()))
+                        new EvaluatedFlags.Entry(each.getKey().flag(), each.getKey().origin(), each.getValue()))
                 .toList();
     }
 
     public void runRound() {
         long now = clock.millis();
         for (InstanceScope application : logs.listApplications()) {
-            List<FlagUses.Entry> seen = logs.read(application, FlagUseRecorder::listUses);
+            List<EvaluatedFlags.Entry> seen = logs.read(application, EvaluatedFlagRecorder::listUses);
             if (seen.stream().anyMatch(each -> each.lastMillis() >= recordedMillis)) record(application, seen, now);
         }
         recordedMillis = now;
     }
 
-    private void record(InstanceScope application, List<FlagUses.Entry> seen, long nowMillis) {
-        Bytes key = FlagUses.key(application);
-        FlagUses stored = store.one(key, ReadLevel.STALE)
-                .map(FlagUses::decode)
-                .orElse(new FlagUses(application.application(), List.of()));
+    private void record(InstanceScope application, List<EvaluatedFlags.Entry> seen, long nowMillis) {
+        Bytes key = EvaluatedFlags.key(application);
+        EvaluatedFlags stored = store.one(key, ReadLevel.STALE)
+                .map(EvaluatedFlags::decode)
+                .orElse(new EvaluatedFlags(application.application(), List.of()));
         Map<FlagReport.Use, Long> before = stored.toMap();
-        FlagUses merged = stored.merge(seen, nowMillis);
+        EvaluatedFlags merged = stored.merge(seen, nowMillis);
         if (merged.toMap().entrySet().stream()
                 .anyMatch(each -> each.getValue() - before.getOrDefault(each.getKey(), 0L) >= PRECISION_MILLIS))
             store.run(new Operation.Txn(List.of(), List.of(Operation.Put.of(key, Records.write(merged))), List.of()));

@@ -33,8 +33,8 @@ public final class EvaluatedFlagRecorder {
     /** Returns the uses that the leader has in memory. */
     static List<EvaluatedFlags.Entry> listUses(FlagLog log) {
         return log.listUses().entrySet().stream()
-                .map(each ->
-                        new EvaluatedFlags.Entry(each.getKey().flag(), each.getKey().origin(), each.getValue()))
+                .map(each -> new EvaluatedFlags.Entry(
+                        each.getKey().flag(), each.getKey().origin(), each.getValue()))
                 .toList();
     }
 

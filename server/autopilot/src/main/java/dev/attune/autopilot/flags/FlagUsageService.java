@@ -17,9 +17,9 @@ import dev.attune.model.flags.FlagOrigin;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.flags.EvaluatedFlags;
 import dev.attune.services.flags.FlagFinding;
 import dev.attune.services.flags.FlagReaders;
-import dev.attune.services.flags.EvaluatedFlags;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
@@ -114,7 +114,8 @@ public final class FlagUsageService {
         return List.copyOf(all.values());
     }
 
-    private static boolean isStillMissing(StoreView view, String environment, EvaluatedFlags uses, EvaluatedFlags.Entry entry) {
+    private static boolean isStillMissing(
+            StoreView view, String environment, EvaluatedFlags uses, EvaluatedFlags.Entry entry) {
         return entry.origin() == FlagOrigin.MISSING
                 && Stream.of(uses.application(), FlagSources.SHARED_APPLICATION)
                         .map(each -> FileSnapshot.read(

@@ -1,6 +1,5 @@
 package dev.attune.autopilot.flags;
 
-import dev.attune.services.imports.ImportGraph;
 import dev.attune.config.flags.Flag;
 import dev.attune.config.flags.FlagFile;
 import dev.attune.config.instance.InstanceScope;
@@ -11,6 +10,7 @@ import dev.attune.model.config.FlagSources;
 import dev.attune.model.flags.FlagVersion;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.flags.FlagReaders;
+import dev.attune.services.imports.ImportGraph;
 import dev.attune.services.keyspace.StoreView;
 import java.util.Optional;
 

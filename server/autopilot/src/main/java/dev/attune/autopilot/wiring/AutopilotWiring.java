@@ -1,9 +1,9 @@
 package dev.attune.autopilot.wiring;
 
+import dev.attune.autopilot.flags.EvaluatedFlagRecorder;
 import dev.attune.autopilot.flags.FlagGuard;
 import dev.attune.autopilot.flags.FlagUsageRoutes;
 import dev.attune.autopilot.flags.FlagUsageService;
-import dev.attune.autopilot.flags.EvaluatedFlagRecorder;
 import dev.attune.autopilot.flags.VariantRollback;
 import dev.attune.autopilot.imports.PrometheusImport;
 import dev.attune.autopilot.otlp.OtlpRoutes;

@@ -1,6 +1,5 @@
 package dev.attune.e2e.domain;
 
-import java.nio.file.Files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -15,6 +14,7 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.flags.FlagOrigin;
 import dev.attune.model.flags.FlagVersion;
 import dev.attune.signals.series.Steps;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +71,8 @@ final class FlagGuardTest extends SharedNodeFixture {
                 .signalInterval(Duration.ofMillis(500))
                 .build();
         clients.add(client);
-        Config config = client.config(InstanceSpec.of("i1", environment, application).readingFlags());
+        Config config =
+                client.config(InstanceSpec.of("i1", environment, application).readingFlags());
         FlagCounter counter = new FlagCounter();
         config.signals().source(counter);
         return counter;
@@ -143,8 +144,8 @@ final class FlagGuardTest extends SharedNodeFixture {
         put(environment + "/shop/flags.json", toFile(25, 5));
         ok("environment protect " + environment);
         ok("token create shop --grant " + environment + "/shop/*:read,report --to shop.token");
-        FlagCounter counter =
-                connect("shop", Files.readString(directory.resolve("shop.token")).strip());
+        FlagCounter counter = connect(
+                "shop", Files.readString(directory.resolve("shop.token")).strip());
 
         serve(counter, FlagOrigin.SHARED, 1, "on");
         serve(counter, FlagOrigin.OWN, 1, "on");

@@ -39,8 +39,14 @@ public final class JsonDocument {
     /** Replaces comments with spaces. The parser's own option refuses some stored comments, such as those with a form feed. */
     public static String blankComments(String text) {
         if (!text.contains("//") && !text.contains("/*")) return text;
-        return TOKEN.matcher(text)
-                .replaceAll(each -> each.start(1) < 0 ? "$0" : each.group().replaceAll("[^\r\n]", " "));
+        return TOKEN.matcher(text).replaceAll(each -> each.start(1) < 0 ? "$0" : blank(each.group()));
+    }
+
+    /** Keeps the length and the lines, so that values keep their positions. */
+    private static String blank(String comment) {
+        char[] blanks = comment.toCharArray();
+        for (int i = 0; i < blanks.length; i++) if (blanks[i] != '\n' && blanks[i] != '\r') blanks[i] = ' ';
+        return new String(blanks);
     }
 
     /** @param lenient whether the file had a comment, and so is meant for a parser that accepts trailing commas */

@@ -5,8 +5,6 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.SystemKeys;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 
 /**
  * Says that an application has recently read the feature flags of an application. Imports are in the files, but only the nodes see who reads flags.
@@ -34,7 +32,7 @@ public record FlagUse(String environment, String owner, String reader, String to
     }
 
     public Bytes key() {
-        return SystemKeys.of(FOLDER + environment + "/" + (reader.isEmpty() ? owner + "/" : reader + "/" + owner) + "/"
-                + URLEncoder.encode(token, StandardCharsets.UTF_8));
+        return SystemKeys.of(
+                FOLDER + environment + "/" + (reader.isEmpty() ? owner + "/" : reader + "/" + owner) + "/" + token);
     }
 }

@@ -1,4 +1,4 @@
-import type { JsonDraftRequest, JsonDraftResponse, MaskedDraft } from "./generated";
+import type { MaskedDraft } from "./generated";
 import { useMemo } from "preact/hooks";
 import { decodeContent, encodeContent, fromContentBody, toContentBody, type Content } from "../text/content";
 import { t } from "../i18n/words";
@@ -133,9 +133,4 @@ export async function editKeys(file: Coordinate, content: Content, edits: KeyEdi
   return fromContentBody(
     await call("POST", `${filePath(file)}/draft/edit`, { query: { cluster: file.cluster }, body }),
   );
-}
-
-/** Has the server edit or read whole members of JSON content. Nothing is stored. */
-export function editJson(file: Coordinate, content: Content, request: JsonDraftRequest): Promise<JsonDraftResponse> {
-  return call("POST", `${filePath(file)}/draft/json`, { body: { ...toContentBody(content), ...request } });
 }

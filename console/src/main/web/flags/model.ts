@@ -1,15 +1,10 @@
+import type { FlagDraftRequestEdit, FlagDraftResponseFlag } from "../api/generated";
 import { splitList } from "../ui/form";
 
 export const FLAG_FILE = "flags.json";
 
-/** A flag in flagd's format. */
-export interface Flag {
-  state?: string;
-  variants: Record<string, unknown>;
-  defaultVariant?: string | null;
-  targeting?: unknown;
-  metadata?: unknown;
-}
+export type Flag = FlagDraftResponseFlag;
+export type FlagEdit = FlagDraftRequestEdit;
 
 type OperandType = "string" | "number" | "boolean";
 
@@ -31,25 +26,9 @@ export interface Targeting {
 
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
-export const toArray = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
-export const toObject = (value: unknown) => (isObject(value) ? value : {});
+const toArray = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
+const toObject = (value: unknown) => (isObject(value) ? value : {});
 const toText = (value: unknown) => (typeof value === "string" ? value : "");
-
-/** Returns the flags by name, or `undefined` if the text is not a flag file. */
-export function parseFlags(text: string): Map<string, Flag> | undefined {
-  if (text === "") return new Map();
-  try {
-    const { flags } = toObject(JSON.parse(text));
-    const valid =
-      isObject(flags) &&
-      Object.values(flags).every(
-        (flag) => isObject(toObject(flag).variants) && typeof (toObject(flag).defaultVariant ?? "") === "string",
-      );
-    return valid ? new Map(Object.entries(flags as Record<string, Flag>)) : undefined;
-  } catch {
-    return undefined;
-  }
-}
 
 const listValues = ({ operator, value }: TargetingRule) => (operator === "in" ? splitList(value) : [value]);
 
@@ -67,7 +46,7 @@ export function findOperandType(rule: TargetingRule): OperandType {
   return types.find((type) => type === rule.type) ?? types[0]!;
 }
 
-export function toOperands(rule: TargetingRule): unknown[] {
+function toOperands(rule: TargetingRule): unknown[] {
   return findOperandType(rule) === "string"
     ? listValues(rule)
     : listValues(rule).map((value): unknown => JSON.parse(value.trim()));
@@ -110,26 +89,12 @@ export function fromJsonLogic(logic: unknown = {}): Targeting | undefined {
   return JSON.stringify(toJsonLogic({ rules, split })) === JSON.stringify(logic) ? { rules, split } : undefined;
 }
 
-/** Returns the share of a weight in percent. */
-export function toPercent(weight: number, split: Targeting["split"]): number {
-  return Math.round((weight * 10_000) / (split.reduce((sum, [, other]) => sum + other, 0) || 1)) / 100;
+/** Returns the form's view of a flag's rules, as {@link fromJsonLogic} does. */
+export function readTargeting({ rules }: Flag): Targeting | undefined {
+  return fromJsonLogic(JSON.parse(rules || "{}"));
 }
 
 /** Returns whether the default names no variant. A reference to another file is resolved only when the flag is served. */
-export function hasUnknownDefault({ defaultVariant: name, variants }: Flag): boolean {
-  return name ? !Object.hasOwn(variants, name) && !name.startsWith("${") : false;
-}
-
-/** A path below `flags`, and the JSON text to write there. Without a text, the member is removed. */
-export type FlagEdit = [path: string[], json: string | undefined];
-
-export function readDescription(flag: Flag): string {
-  return toText(toObject(flag.metadata).description);
-}
-
-/** Returns the edit that sets a description, or removes it if it is empty. Other metadata stays. */
-export function editDescription(name: string, { metadata }: Flag, description: string): FlagEdit {
-  if (Object.keys(toObject(metadata)).some((key) => key !== "description"))
-    return [[name, "metadata", "description"], description ? JSON.stringify(description) : undefined];
-  return [[name, "metadata"], description ? `{"description": ${JSON.stringify(description)}}` : undefined];
+export function hasUnknownDefault({ defaultVariant: name, variants }: Pick<Flag, "defaultVariant" | "variants">): boolean {
+  return name !== "" && !variants.includes(name) && !name.startsWith("${");
 }

@@ -1,47 +1,40 @@
 import { t } from "../i18n/words";
-import { fromJsonLogic, toOperands, toPercent, type Flag, type Targeting } from "./model";
-import { findOverride } from "./switch";
+import type { Flag } from "./model";
 
 const TONES = ["done", "active", "tuned"];
 
-/** Returns what a flag serves: one line for each rule, and a last one for all other users. */
-export function describeServing(flag: Flag): string[] {
-  if (flag.state === "DISABLED") return [t.codeDefault];
-  const override = findOverride(flag);
-  const targeting = fromJsonLogic(flag.targeting);
-  if (override || !targeting) return [override ?? t.customRule];
-  const { rules, split } = targeting;
-  return [
-    ...rules.map((rule) => {
-      const operands = toOperands(rule).map((operand) => JSON.stringify(operand));
-      return `${rule.attribute} ${t.operators[rule.operator]} ${operands.join(", ")} → ${rule.variant}`;
-    }),
-    split.map(([variant, weight]) => `${variant} ${toPercent(weight, split)}%`).join(" · ") ||
-      flag.defaultVariant ||
-      t.codeDefault,
-  ];
+/** Returns the server's lines in the user's language: one for each rule, and a last one for all other users. */
+export function describeServing({ serves }: Flag): string[] {
+  return serves.map((line) =>
+    line
+      .replace(/the default in the application's code$/, t.codeDefault)
+      .replace(/(?<=^\S+ )(is one of|equals|starts with|ends with)(?= )/, (words) => {
+        const { operators } = t;
+        const known = { "is one of": operators.in, equals: operators["=="], "starts with": operators.starts_with };
+        return (known as Record<string, string>)[words] ?? operators.ends_with;
+      }),
+  );
 }
 
 export function Serving({ flag }: { flag: Flag }) {
   const lines = describeServing(flag);
-  const split: Targeting["split"] = (flag.state !== "DISABLED" && fromJsonLogic(flag.targeting)?.split) || [];
   return (
     <>
       {lines.slice(0, -1).map((rule) => (
         <small class="block">{rule}</small>
       ))}
       {lines.at(-1)}
-      {split.length > 0 && (
+      {flag.state === "on" && flag.shares.length > 0 && (
         <div class="bar">
-          {split.map(([variant, weight], i) => (
+          {flag.shares.map(({ variant, share }, i) => (
             <span
-              data-tone={flag.variants[variant] === false ? undefined : TONES[i % 3]}
-              style={{ flexGrow: weight }}
+              data-tone={variant === flag.offVariant ? undefined : TONES[i % 3]}
+              style={{ flexGrow: share * 100 }}
             />
           ))}
         </div>
       )}
-      {findOverride(flag) && <small class="block">{t.rulesSuspended}</small>}
+      {flag.state === "suspended" && <small class="block">{t.rulesSuspended}</small>}
     </>
   );
 }

@@ -6,7 +6,6 @@ import type { Live } from "../api/live";
 import type { Check } from "../api/types";
 import { at, go } from "../components/here";
 import { useKeys } from "../ui/keys";
-import { summarizeKeys } from "../flags/changes";
 import { Button } from "../ui/button";
 import { confirmAction, openDialog } from "../ui/dialog";
 import { showFailure } from "../ui/dialog-state";
@@ -55,7 +54,7 @@ export function ReleaseBar({ editing, check, typing, dialog }: Props) {
   const discard = () =>
     confirmAction({ action: t.discardDraft, effect: t.draftIsLost(file.file), run: () => discardDraft(file) });
   const result = typing ? undefined : check.value;
-  const keys = summarizeKeys(file.file, base, editing.draft.content, result?.keys);
+  const keys = result?.keys ?? [];
   return (
     <div class="release-bar card stack tight">
       {check.problem && <ErrorNotice problem={check.problem} />}

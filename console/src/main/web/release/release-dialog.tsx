@@ -10,7 +10,6 @@ import type { ChangeDetails, Check } from "../api/types";
 import { DraftDiff } from "../components/difference";
 import { LiveForecast } from "../components/forecast";
 import { at, go } from "../components/here";
-import { summarizeKeys } from "../flags/changes";
 import { Button } from "../ui/button";
 import { Card } from "../ui/card";
 import { FormDialog, closeDialog, watchDialog } from "../ui/dialog";
@@ -254,7 +253,7 @@ function DraftReview({ draft, check, refused }: { draft: Draft; check: Check | u
         file={draft.file}
         before={draft.base}
         after={draft.content}
-        keys={draft.base.release > 0 ? summarizeKeys(draft.file.file, draft.base, draft.content, check?.keys) : []}
+        keys={draft.base.release > 0 ? (check?.keys ?? []) : []}
       />
     </Card>
   );

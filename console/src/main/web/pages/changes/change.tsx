@@ -13,7 +13,6 @@ import { LiveForecast } from "../../components/forecast";
 import { UnreachableNotices } from "../../components/instances";
 import { ProblemNotices } from "../../components/problems";
 import { ChangedEntries } from "../../components/values";
-import { summarizeKeys } from "../../flags/changes";
 import { PlanSummary } from "../../release/plan-summary";
 import { DeletionNotice, changesSecret } from "../../release/rollback-dialog";
 import { Button } from "../../ui/button";
@@ -250,7 +249,7 @@ function EditCard({ env, id, edit, open, outdated }: EditCardProps) {
         <Shown of={base}>
           {(before) => {
             const after = editedContent(edit, before);
-            return <ContentDiff before={before} after={after} keys={summarizeKeys(edit.file, before, after, keys)} />;
+            return <ContentDiff before={before} after={after} keys={keys} />;
           }}
         </Shown>
       )}

@@ -11,22 +11,22 @@ import { Shown } from "../../ui/shown";
 import { Pill } from "../../ui/status";
 import { Table } from "../../ui/table";
 import { t } from "../../i18n/words";
-import { FLAG_FILE, parseFlags, readDescription, type Flag } from "../../flags/model";
+import { FLAG_FILE, type Flag } from "../../flags/model";
 import { Serving } from "../../flags/serving";
-import { isOn } from "../../flags/switch";
+import { readFlags } from "../../flags/server";
 
 /** The released flags of one environment, or why they are unknown. */
 interface EnvironmentFlags {
   env: string;
-  flags?: Map<string, Flag>;
+  flags?: Flag[];
   obstacle: string;
 }
 
-async function readFlags(env: string, application: string, signal: AbortSignal): Promise<EnvironmentFlags> {
+async function readReleased(env: string, application: string, signal: AbortSignal): Promise<EnvironmentFlags> {
   const file = { environment: env, application, cluster: "default", file: FLAG_FILE };
   try {
-    const { text } = await readVersion(file, await readCurrentRelease(file, signal), signal);
-    return { env, flags: parseFlags(text), obstacle: t.notFlagFile };
+    const content = await readVersion(file, await readCurrentRelease(file, signal), signal);
+    return { env, flags: (await readFlags(file, content, signal)).flags, obstacle: t.notFlagFile };
   } catch (failure) {
     if (toProblem(failure).code !== "PERMISSION_DENIED") throw failure;
     return { env, obstacle: t.problems.PERMISSION_DENIED };
@@ -41,15 +41,15 @@ export function FlagsByEnvironment({ application }: { application: string }) {
     environments.some(({ name, applications }) => name === env && applications.includes(application)),
   );
   const live = useReading(environments.length > 0 ? [application, ...names].join(" ") : undefined, (signal) =>
-    Promise.all(names.map((env) => readFlags(env, application, signal))),
+    Promise.all(names.map((env) => readReleased(env, application, signal))),
   );
   return (
     <Card extra={<Filter label={t.filter} value={filter} onChange={setFilter} />}>
       <Shown of={live}>
         {(all) => {
           const descriptions = new Map<string, string>();
-          for (const [name, flag] of all.flatMap(({ flags = [] }) => [...flags]))
-            descriptions.set(name, readDescription(flag) || (descriptions.get(name) ?? ""));
+          for (const { name, description } of all.flatMap(({ flags = [] }) => flags))
+            descriptions.set(name, description || (descriptions.get(name) ?? ""));
           return (
             <Table
               rows={[...descriptions].filter((row) => matchesFilter(filter, ...row))}
@@ -85,12 +85,12 @@ function FlagState({
   application,
   name,
 }: EnvironmentFlags & { application: string; name: string }) {
-  const flag = flags?.get(name);
+  const flag = flags?.find((each) => each.name === name);
   if (!flag) return <small>{flags ? t.notSet : obstacle}</small>;
   return (
     <div class="flag-state">
       <a class="quiet" href={at.section(env, "flags", { app: application, q: name })}>
-        <Pill tone={isOn(flag) ? "done" : "idle"} label={isOn(flag) ? t.flagOn : t.flagOff} />
+        <Pill tone={flag.state === "on" ? "done" : "idle"} label={flag.state === "on" ? t.flagOn : t.flagOff} />
       </a>
       <div class="grow">
         <Serving flag={flag} />

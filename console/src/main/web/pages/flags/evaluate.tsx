@@ -5,8 +5,7 @@ import { Dialog } from "../../ui/dialog";
 import { Checkbox } from "../../ui/fields";
 import { Form, FormValues } from "../../ui/form";
 import { t, translate } from "../../i18n/words";
-import { fromJsonLogic, type Flag } from "../../flags/model";
-import { findOverride } from "../../flags/switch";
+import { readTargeting, type Flag } from "../../flags/model";
 
 interface FlagPreview {
   reason: string;
@@ -27,7 +26,7 @@ export function EvaluateDialog({
   isDraft: boolean;
 }) {
   const [result, setResult] = useState<FlagPreview>();
-  const attributes = (fromJsonLogic(flag.targeting)?.rules ?? [])
+  const attributes = (readTargeting(flag)?.rules ?? [])
     .map(({ attribute }) => attribute)
     .filter((attribute) => !attribute.includes("."));
   const example = { ...Object.fromEntries(attributes.map((attribute) => [attribute, ""])), targetingKey: "user-1" };
@@ -60,7 +59,7 @@ export function EvaluateDialog({
         <div role="status">
           {result && (
             <Stat label={t.serves} value={result.variant ? `${result.variant} = ${result.value}` : t.codeDefault}>
-              {findOverride(flag) ? t.flagDisabled : translate(t.flagReasons, result.reason)}
+              {flag.state === "suspended" ? t.flagDisabled : translate(t.flagReasons, result.reason)}
             </Stat>
           )}
         </div>

@@ -1,7 +1,7 @@
-import { useMemo, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { useEnvironment } from "../../api/estate";
-import { editJson, useCurrentVersion, type Version } from "../../api/files";
-import { invalidInput } from "../../api/http";
+import { useCurrentVersion, type Version } from "../../api/files";
+import { toProblem } from "../../api/http";
 import { ONCE, useReading } from "../../api/live";
 import { listFiles } from "../../api/names";
 import { checkPermission } from "../../api/rights";
@@ -14,7 +14,6 @@ import { ProblemNotices } from "../../components/problems";
 import { useCheck, useEditing } from "../../release/editing";
 import { MergeNotice } from "../../release/merge-notice";
 import { ReleaseBar } from "../../release/release-bar";
-import { fromContentBody } from "../../text/content";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";
 import { FormDialog, openDialog } from "../../ui/dialog";
@@ -33,21 +32,13 @@ import { useFlagRequests } from "./requests";
 import { FlagsByEnvironment } from "./environments";
 import { EvaluateDialog } from "./evaluate";
 import { FlagHistoryDialog, LastFlagChange, useFlagWrites } from "./history";
-import {
-  FLAG_FILE,
-  editDescription,
-  hasUnknownDefault,
-  parseFlags,
-  readDescription,
-  type Flag,
-  type FlagEdit,
-} from "../../flags/model";
+import { FLAG_FILE, hasUnknownDefault, type Flag, type FlagEdit } from "../../flags/model";
+import { editFlags, useFlags } from "../../flags/server";
 import { Serving, describeServing } from "../../flags/serving";
-import { isOn, readRules, turnOff, turnOn, withRulesActive } from "../../flags/switch";
 import { TargetingDialog } from "./targeting";
+import { FlagFindings, FlagResultsDialog, FlagUses, MissingFlags, useFlagUsage } from "./usage";
 
 const NOTE_LENGTH_MAX = 200;
-const EMPTY_FILE = '{\n  "flags": {\n  }\n}\n';
 
 /** The flags of one application. Edits go into the draft of its `flags.json`, which is released like any file. */
 export function FlagsPage({ env, query }: { env: string; query: URLSearchParams }) {
@@ -114,42 +105,36 @@ function FlagList({ file, current, initialFilter }: { file: Coordinate; current:
   const check = useCheck(editing);
   const [filter, setFilter] = useState(initialFilter);
   const { text } = editing.draft.content;
-  const flags = useMemo(() => parseFlags(text), [text]);
-  const released = useMemo(() => parseFlags(editing.draft.base.text), [editing.draft.base.text]);
+  const draft = useFlags(file, editing.draft.content);
+  const released = useFlags(file, editing.draft.base).value?.flags;
+  const usage = useFlagUsage(file);
   const blocked = checkPermission(file, "edit");
   const requests = useFlagRequests(file);
   const writes = useFlagWrites(file, current.release);
+  if (!draft.value) return <Shown of={draft}>{() => null}</Shown>;
+  const { flags } = draft.value;
   if (!flags) return <Notice tone="warning">{t.notFlagFile}</Notice>;
-  const changed = listChangedFlags(released, flags);
+  const changed = released ? listChangedFlags(released, flags) : [];
+  const findReleased = (flag: Flag) => released?.find(({ name }) => name === flag.name);
 
-  const write = (...edits: FlagEdit[]) =>
-    editing.apply(async (content) => {
-      const request = { edits: edits.map(([path, json]) => ({ path: ["flags", ...path], json })) };
-      return fromContentBody(await editJson(file, { ...content, text: content.text || EMPTY_FILE }, request));
-    });
-  const readTargeting = async (name: string) =>
-    (await editJson(file, editing.draft.content, { read: ["flags", name, "targeting"] })).member ?? "";
-  const edit = async (name: string, flag: Flag) =>
-    openDialog(<TargetingDialog name={name} flag={flag} source={await readTargeting(name)} write={write} />);
-  const toggle = async (name: string, flag: Flag) => {
-    const source = flag.targeting ? await readTargeting(name) : "";
-    if (isOn(flag)) return write(...turnOff(name, flag, source));
-    const { edits, needsAudience } = turnOn(name, flag, source);
-    if (!needsAudience) return write(...edits);
-    const writeAndTurnOn = (...audience: FlagEdit[]) => write(...edits, ...audience);
-    openDialog(
-      <TargetingDialog
-        name={name}
-        flag={withRulesActive(flag)}
-        source={readRules(flag, source)}
-        write={writeAndTurnOn}
-        notice={t.chooseAudience}
-      />,
-    );
+  const write = (...edits: FlagEdit[]) => editing.apply((content) => editFlags(file, content, edits));
+  const toggle = async (flag: Flag) => {
+    if (flag.state === "on" && !flag.offVariant) return openDialog(<OffVariantDialog flag={flag} write={write} />);
+    if (flag.state === "on") return write({ flag: flag.name, action: "off" });
+    const on = { flag: flag.name, action: "on" };
+    try {
+      await editFlags(file, editing.draft.content, [on]);
+    } catch (failure) {
+      if (!["INVALID_ARGUMENT", "FAILED_PRECONDITION"].includes(toProblem(failure).code)) throw failure;
+      const writeAndTurnOn = (...audience: FlagEdit[]) => write(...audience, on);
+      return openDialog(<TargetingDialog flag={flag} write={writeAndTurnOn} notice={t.chooseAudience} />);
+    }
+    return write(on);
   };
   return (
     <>
       <MergeNotice editing={editing} />
+      <FlagFindings findings={usage.value?.findings} />
       {current.release === 0 && <Notice tone="active">{t.noFlagFile(file.environment, file.application)}</Notice>}
       <Card
         extra={<Filter label={t.filter} value={filter} onChange={setFilter} />}
@@ -158,13 +143,13 @@ function FlagList({ file, current, initialFilter }: { file: Coordinate; current:
             icon="add"
             label={t.newFlag}
             blocked={blocked}
-            onClick={() => openDialog(<NewFlagDialog flags={flags} write={write} />)}
+            onClick={() => openDialog(<NewFlagDialog write={write} />)}
           />
         }
       >
         <Table
           dense
-          rows={[...flags].filter(([name, flag]) => matchesFilter(filter, name, readDescription(flag)))}
+          rows={flags.filter(({ name, description }) => matchesFilter(filter, name, description)).map((flag) => [flag.name, flag] as const)}
           rowKey={([name]) => name}
           empty={t.noFlags}
           columns={[
@@ -182,9 +167,9 @@ function FlagList({ file, current, initialFilter }: { file: Coordinate; current:
                       </a>
                     ))}
                   {hasUnknownDefault(flag) && (
-                    <Pill tone="failed" label={t.unknownDefault} hint={flag.defaultVariant ?? ""} />
+                    <Pill tone="failed" label={t.unknownDefault} hint={flag.defaultVariant} />
                   )}
-                  <small class="block">{readDescription(flag) || Object.keys(flag.variants).join(" · ")}</small>
+                  <small class="block">{flag.description || flag.variants.join(" · ")}</small>
                 </>
               ),
             },
@@ -196,32 +181,41 @@ function FlagList({ file, current, initialFilter }: { file: Coordinate; current:
                   class="switch"
                   role="switch"
                   aria-label={name}
-                  aria-checked={isOn(flag)}
+                  aria-checked={flag.state === "on"}
                   disabled={Boolean(blocked)}
                   title={blocked}
-                  onClick={() => void toggle(name, flag).catch(showFailure)}
+                  onClick={() => void toggle(flag).catch(showFailure)}
                 />
               ),
             },
             {
               title: t.serves,
-              cell: ([name, flag]) => (
+              cell: ([, flag]) => (
                 <>
                   <Serving flag={flag} />
-                  <ServingUntilRelease draft={flag} released={released?.get(name)} />
+                  <ServingUntilRelease draft={flag} released={findReleased(flag)} />
                 </>
               ),
             },
             {
+              title: t.flagLastUsed,
+              kind: "narrow soft",
+              cell: ([name]) => <FlagUses name={name} usage={usage.value} />,
+            },
+            {
               title: t.lastChange,
               kind: "narrow soft",
-              cell: ([name]) => <LastFlagChange name={name} writes={writes} />,
+              cell: ([name]) => <LastFlagChange name={name} names={flags.map((flag) => flag.name)} writes={writes} />,
             },
             {
               kind: "actions",
               cell: ([name, flag]) => (
                 <>
-                  <Button label={t.targeting} blocked={blocked} onClick={() => edit(name, flag)} />
+                  <Button label={t.targeting} blocked={blocked} onClick={() => openDialog(<TargetingDialog flag={flag} write={write} />)} />
+                  <Button
+                    label={t.flagResults}
+                    onClick={() => openDialog(<FlagResultsDialog file={file} flag={findReleased(flag) ?? flag} />)}
+                  />
                   <Button
                     label={t.evaluate}
                     onClick={() =>
@@ -246,7 +240,7 @@ function FlagList({ file, current, initialFilter }: { file: Coordinate; current:
                     icon="delete"
                     label={t.removeNamed(name)}
                     blocked={blocked}
-                    onClick={() => write([[name], undefined])}
+                    onClick={() => write({ flag: name, action: "remove" })}
                   />
                 </>
               ),
@@ -254,6 +248,7 @@ function FlagList({ file, current, initialFilter }: { file: Coordinate; current:
           ]}
         />
       </Card>
+      <MissingFlags usage={usage} />
       <ReleaseBar
         editing={editing}
         check={check}
@@ -293,29 +288,34 @@ function DescriptionDialog({ name, flag, write }: { name: string; flag: Flag; wr
     <FormDialog
       title={name}
       action={t.addToDraft}
-      onSubmit={(values) => write(editDescription(name, flag, values.text("description")))}
+      onSubmit={(values) => write({ flag: name, action: "describe", value: values.text("description") })}
     >
-      <Field name="description" label={t.description} initial={readDescription(flag)} help={t.flagDescriptionHelp} />
+      <Field name="description" label={t.description} initial={flag.description} help={t.flagDescriptionHelp} />
     </FormDialog>
   );
 }
 
-function NewFlagDialog({ flags, write }: { flags: Map<string, Flag>; write: WriteFlag }) {
-  const submit = (values: FormValues) => {
-    const name = values.text("name");
-    if (flags.has(name)) throw invalidInput(t.alreadyExists(name));
-    const names = values.list("variants");
-    const variants =
-      names.length > 0 ? Object.fromEntries(names.map((variant) => [variant, variant])) : { on: true, off: false };
-    const description = values.text("description");
-    const flag = {
-      state: "ENABLED",
-      variants,
-      defaultVariant: names[0] ?? "off",
-      ...(description && { metadata: { description } }),
-    };
-    return write([[name], JSON.stringify(flag, null, 2)]);
-  };
+function OffVariantDialog({ flag, write }: { flag: Flag; write: WriteFlag }) {
+  const [variant, setVariant] = useState(flag.variants[0] ?? "");
+  return (
+    <FormDialog
+      title={flag.name}
+      action={t.addToDraft}
+      onSubmit={() => write({ flag: flag.name, action: "off", variant })}
+    >
+      <Select label={t.chooseOffVariant} options={flag.variants} value={variant} onChange={setVariant} />
+    </FormDialog>
+  );
+}
+
+function NewFlagDialog({ write }: { write: WriteFlag }) {
+  const submit = (values: FormValues) =>
+    write({
+      flag: values.text("name"),
+      action: "create",
+      value: values.text("description"),
+      variants: values.list("variants"),
+    });
   return (
     <FormDialog title={t.newFlag} action={t.addToDraft} onSubmit={submit}>
       <Field name="name" required pattern=".*\S.*" label={t.name} />

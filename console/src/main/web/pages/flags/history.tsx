@@ -15,9 +15,11 @@ export function useFlagWrites({ environment, application, file }: Coordinate, re
   return useReading(release || undefined, (signal) => readHistory(environment, query, signal), 60).value?.writes ?? [];
 }
 
-export function LastFlagChange({ name, writes }: { name: string; writes: Write[] }) {
+export function LastFlagChange({ name, names, writes }: { name: string; names: string[]; writes: Write[] }) {
+  const isIn = (flag: string, key: string) => `${key}.`.startsWith(`flags.${flag}.`);
+  const longer = names.filter((other) => other.startsWith(`${name}.`));
   const changes = ({ files }: Write) =>
-    files.some(({ keys }) => keys?.some(({ key }) => key.startsWith(`flags.${name}.`)));
+    files.some(({ keys }) => keys?.some(({ key }) => isIn(name, key) && !longer.some((other) => isIn(other, key))));
   // A write whose keys are not all listed may have changed the flag, so no older one is known to be the last.
   const last = writes.find(
     (write) =>

@@ -4,7 +4,7 @@ import { api, read } from "../../api/http";
 import { ONCE, useReading } from "../../api/live";
 import type { Change, Coordinate } from "../../api/types";
 import { listChangedFlags } from "../../flags/changes";
-import { parseFlags } from "../../flags/model";
+import { readFlags } from "../../flags/server";
 
 /** Returns the open change requests for a flag file, each with the names of the flags that it changes. */
 export function useFlagRequests(file: Coordinate): { change: Change; names: string[] }[] {
@@ -19,7 +19,11 @@ export function useFlagRequests(file: Coordinate): { change: Change; names: stri
         const edit = findEdit(await read<Change>(api`envs/${file.environment}/changes/${id}`, { signal }));
         if (edit?.text === undefined) return [id, [] as string[]] as const;
         const base = await readVersion(file, edit.base, signal);
-        return [id, listChangedFlags(parseFlags(base.text), parseFlags(edit.text))] as const;
+        const [before, after] = await Promise.all([
+          readFlags(file, base, signal),
+          readFlags(file, { text: edit.text, encoding: "utf-8" }, signal),
+        ]);
+        return [id, listChangedFlags(before.flags, after.flags)] as const;
       });
       return new Map(await Promise.all(entries));
     },

@@ -6,62 +6,53 @@ import { Notice } from "../../ui/status";
 import { t } from "../../i18n/words";
 import {
   findOperandType,
-  fromJsonLogic,
   listOperandTypes,
   toJsonLogic,
-  toPercent,
+  readTargeting,
   type Flag,
   type Targeting,
   type TargetingRule,
   type FlagEdit,
 } from "../../flags/model";
-import { findOverride, readRules, withRulesActive, writeRules } from "../../flags/switch";
 
 interface Props {
-  name: string;
   flag: Flag;
-  /** The flag's targeting as it is written in the file. */
-  source: string;
   notice?: string;
   write: (...edits: FlagEdit[]) => Promise<void>;
 }
 
 /** Edits who gets which variant. A rule that the form cannot express is edited as JSON. */
-export function TargetingDialog({ name, flag, source, notice, write }: Props) {
-  const override = findOverride(flag);
-  const rules = readRules(flag, source);
-  const variants = Object.keys(flag.variants);
-  const [initial] = useState(fromJsonLogic(withRulesActive(flag).targeting));
+export function TargetingDialog({ flag, notice, write }: Props) {
+  const { name, variants, rules } = flag;
+  const [initial] = useState(readTargeting(flag));
   const [targeting, setTargeting] = useState(initial);
   const [custom, setCustom] = useState(rules);
-  const initialDefault = flag.defaultVariant ?? "";
-  const [defaultVariant, setDefaultVariant] = useState(initialDefault);
+  const [defaultVariant, setDefaultVariant] = useState(flag.defaultVariant);
+  const [isSplit, setSplit] = useState(flag.shares.length > 0);
+  const [percentages, setPercentages] = useState(new Map<string, string>());
   const submit = () => {
     const edits: FlagEdit[] = [];
-    if (defaultVariant !== initialDefault) edits.push([[name, "defaultVariant"], JSON.stringify(defaultVariant)]);
-    if (targeting && targeting !== initial)
-      edits.push([[name, "targeting"], writeRules(override, JSON.stringify(toJsonLogic(targeting)))]);
-    if (custom !== rules) edits.push([[name, "targeting"], writeRules(override, custom.trim())]);
+    if (defaultVariant !== flag.defaultVariant) edits.push({ flag: name, action: "default", variant: defaultVariant });
+    const dropsSplit = !isSplit && Boolean(targeting?.split.length);
+    if (targeting && (targeting !== initial || dropsSplit)) {
+      const logic = toJsonLogic(dropsSplit ? { ...targeting, split: [] } : targeting);
+      edits.push({ flag: name, action: "rules", value: JSON.stringify(logic) });
+    }
+    if (custom !== rules) edits.push({ flag: name, action: "rules", value: custom.trim() });
+    for (const [variant, value] of isSplit ? percentages : [])
+      edits.push({ flag: name, action: "percent", variant, value });
     return write(...edits);
   };
   return (
     <FormDialog large title={name} action={t.addToDraft} onSubmit={submit}>
       {notice && <Notice tone="active">{notice}</Notice>}
-      {(flag.state === "DISABLED" || override) && <Notice tone="warning">{t.flagDisabled}</Notice>}
+      {!notice && ["disabled", "suspended"].includes(flag.state) && <Notice tone="warning">{t.flagDisabled}</Notice>}
       {targeting ? (
-        <>
-          <RuleFields
+        <RuleFields
             variants={variants}
             rules={targeting.rules}
             onChange={(rules) => setTargeting({ ...targeting, rules })}
           />
-          <SplitFields
-            variants={variants}
-            defaultVariant={defaultVariant}
-            split={targeting.split}
-            onChange={(split) => setTargeting({ ...targeting, split })}
-          />
-        </>
       ) : (
         <label class="field">
           <span>{t.customRule}</span>
@@ -74,6 +65,18 @@ export function TargetingDialog({ name, flag, source, notice, write }: Props) {
           />
         </label>
       )}
+      <fieldset class="stack tight">
+        <legend>{t.everyoneElse}</legend>
+        {(targeting || flag.shares.length === 0) && (
+          <Segments
+            label={t.everyoneElse}
+            options={{ fixed: t.defaultVariant, split: t.percentage }}
+            value={isSplit ? "split" : "fixed"}
+            onChange={(kind) => setSplit(kind === "split")}
+          />
+        )}
+        {isSplit && <PercentageFields flag={flag} typed={percentages} onChange={setPercentages} />}
+      </fieldset>
       <Select label={t.defaultVariant} options={variants} value={defaultVariant} onChange={setDefaultVariant} />
     </FormDialog>
   );
@@ -134,60 +137,39 @@ function RuleFields({
   );
 }
 
-interface SplitProps {
-  variants: string[];
-  defaultVariant: string;
-  split: Targeting["split"];
-  onChange: (split: Targeting["split"]) => void;
+interface PercentageProps {
+  flag: Flag;
+  /** The percentages as the user has typed them. The server turns them into weights. */
+  typed: Map<string, string>;
+  onChange: (typed: Map<string, string>) => void;
 }
 
-/** The order of the weights stays, because it decides which users get a variant. */
-function SplitFields({ variants, defaultVariant, split, onChange }: SplitProps) {
-  const total = split.reduce((sum, [, weight]) => sum + weight, 0);
-  const balanced = split.length === 2 && total === 100;
-  const setWeight = (index: number, input: string) => {
-    const next = Math.max(0, Math.min(balanced ? 100 : Infinity, Math.round(Number(input))));
-    onChange(split.map(([variant, weight], i) => [variant, i === index ? next : balanced ? 100 - next : weight]));
-  };
-  const selected = split.length > 0 ? "split" : "fixed";
+function PercentageFields({ flag, typed, onChange }: PercentageProps) {
+  const shares = flag.shares.length > 0 ? flag.shares : [{ variant: flag.defaultVariant, share: 1 }];
+  const rest = flag.offVariant ?? flag.defaultVariant;
   return (
-    <fieldset class="stack tight">
-      <legend>{t.everyoneElse}</legend>
-      <Segments
-        label={t.everyoneElse}
-        options={{ fixed: t.defaultVariant, split: t.percentage }}
-        value={selected}
-        onChange={(kind) =>
-          kind !== selected &&
-          onChange(
-            kind === "fixed"
-              ? []
-              : variants.map((variant) => [variant, variant === (defaultVariant || variants[0]) ? 100 : 0]),
-          )
-        }
-      />
-      {split.map(([variant, weight], i) => (
-        <div class="row">
-          <RowInput
-            type="number"
-            min={0}
-            label={t.weightOf(variant)}
-            value={weight}
-            onValue={(input) => setWeight(i, input)}
-          />
-          <input
-            type="range"
-            class="grow"
-            aria-label={variant}
-            max={Math.max(100, weight)}
-            value={weight}
-            onInput={(event) => setWeight(i, event.currentTarget.value)}
-          />
-          <span class="grow">
-            <strong>{variant}</strong> {toPercent(weight, split)}%
-          </span>
-        </div>
-      ))}
-    </fieldset>
+    <>
+      {flag.variants
+        .filter((variant) => variant !== rest)
+        .map((variant) => {
+          const share = shares.find((each) => each.variant === variant)?.share ?? 0;
+          const value = typed.get(variant) ?? String(Number((share * 100).toFixed(3)));
+          const set = (input: string) => onChange(new Map(typed).set(variant, input));
+          return (
+            <div class="row">
+              <strong>{variant}</strong>
+              <RowInput inputMode="decimal" label={t.percentageOf(variant)} value={value} onValue={set} />%
+              <input
+                type="range"
+                class="grow"
+                aria-label={variant}
+                value={Number(value) || 0}
+                onInput={(event) => set(event.currentTarget.value)}
+              />
+            </div>
+          );
+        })}
+      <small>{t.percentageHelp}</small>
+    </>
   );
 }

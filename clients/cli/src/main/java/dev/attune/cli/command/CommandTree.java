@@ -15,6 +15,7 @@ import dev.attune.cli.command.completion.CompletionCommand;
 import dev.attune.cli.command.files.DeleteCommand;
 import dev.attune.cli.command.files.DiffCommand;
 import dev.attune.cli.command.files.EditCommand;
+import dev.attune.cli.command.files.FlagCommands;
 import dev.attune.cli.command.files.GetCommand;
 import dev.attune.cli.command.files.HistoryCommand;
 import dev.attune.cli.command.files.ImportCommand;
@@ -141,6 +142,7 @@ public final class CommandTree {
         ROLLOUT,
         RESTART,
         CHANGE,
+        FLAG,
         TUNE,
         CANARY,
         FILE,
@@ -202,6 +204,7 @@ public final class CommandTree {
             case RESTART -> new RestartCommand();
             case ROLLOUT -> RolloutCommands.create();
             case CHANGE -> ChangeCommands.create();
+            case FLAG -> FlagCommands.create();
             case TUNE -> TuneCommands.create();
             case CANARY -> CanaryCommands.create();
             case FILE -> createFileGroup();

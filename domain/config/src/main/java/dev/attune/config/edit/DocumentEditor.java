@@ -11,6 +11,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.KeyPath;
 import dev.attune.model.text.TextFile;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -79,7 +80,12 @@ final class DocumentEditor {
     /** Returns whether a key has a value, or names a map or a list. */
     boolean contains(String key) {
         return !findEntries(editor, key).isEmpty()
-                || part.keys().keySet().stream().anyMatch(each -> isWithin(each, key));
+                || (!hasWholeNames() && part.keys().keySet().stream().anyMatch(each -> isWithin(each, key)));
+    }
+
+    /** Returns whether a name with dots is one name, as a flag's is. In settings, it is short for nested maps. */
+    private boolean hasWholeNames() {
+        return Format.isFixed(file.file()) && file.format() == Format.JSON;
     }
 
     private boolean isWithin(String key, String parent) {
@@ -204,6 +210,13 @@ final class DocumentEditor {
     }
 
     private List<SourceNode> findEntries(KeyEditor scanned, String key) {
+        if (hasWholeNames())
+            return scanned.nodes.stream()
+                    .filter(node -> node.parent != null && node.key.equals(key))
+                    .min(Comparator.comparingInt(
+                            node -> node.requireParent().key.length()))
+                    .stream()
+                    .toList();
         return scanned.nodes.stream()
                 .filter(node -> !node.implicit && isRemovedWith(node.key, key))
                 .filter(node -> node.requireParent().implicit
@@ -217,8 +230,11 @@ final class DocumentEditor {
         String list = shifts ? key.substring(0, key.lastIndexOf('[')) : "";
         int gap = shifts ? findIndex(key, list) : Integer.MAX_VALUE;
         Map<String, String> remaining = new LinkedHashMap<>();
+        Set<String> inside = new LinkedHashSet<>();
+        for (SourceNode node : hasWholeNames() ? editor.nodes : List.<SourceNode>of())
+            if (node.start >= removed.start && node.end <= removed.end) inside.add(node.key);
         part.keys().forEach((other, value) -> {
-            if (isRemovedWith(other, key)) return;
+            if (hasWholeNames() ? inside.contains(other) : isRemovedWith(other, key)) return;
             int position = findIndex(other, list);
             remaining.put(
                     position > gap

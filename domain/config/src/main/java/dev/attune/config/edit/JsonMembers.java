@@ -20,7 +20,10 @@ public final class JsonMembers {
 
     /** Returns the value at a path of member names and indexes such as {@code [0]}, as it is written, so that numbers keep their digits. */
     public static Optional<String> read(Document file, List<String> path) {
-        return find(file.text(), path, file.limits()).map(node -> file.text().substring(node.start, node.end));
+        return find(
+                        file.derive(JsonEditor.class, scanned -> new JsonEditor(scanned.text(), scanned.limits())).root,
+                        path)
+                .map(node -> file.text().substring(node.start, node.end));
     }
 
     /**
@@ -80,7 +83,11 @@ public final class JsonMembers {
     }
 
     private static Optional<SourceNode> find(String text, List<String> path, ParseLimits limits) {
-        Optional<SourceNode> node = Optional.of(new JsonEditor(text, limits).root);
+        return find(new JsonEditor(text, limits).root, path);
+    }
+
+    private static Optional<SourceNode> find(SourceNode root, List<String> path) {
+        Optional<SourceNode> node = Optional.of(root);
         for (String name : path)
             node = node.flatMap(parent -> {
                 String key = Splice.join(parent.key, name);

@@ -129,7 +129,11 @@ public final class Flag {
      * with different shares.
      */
     public Map<String, Double> shares() {
-        if (isDisabled() || isSuspended()) return Map.of();
+        return isDisabled() || isSuspended() ? Map.of() : sharesWhileOn();
+    }
+
+    /** Returns the {@link #shares} that apply while it is on. */
+    public Map<String, Double> sharesWhileOn() {
         List<Map<String, Double>> all = listResults().stream()
                 .flatMap(each -> Split.read(each.rule).stream())
                 .map(Split::shares)

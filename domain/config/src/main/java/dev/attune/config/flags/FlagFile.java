@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FlagFile {
     static final String FLAGS = "flags";
-    static final String SHARED_RULES = "$evaluators";
+    public static final String SHARED_RULES = "$evaluators";
 
     private static final Bytes EMPTY = Bytes.utf8("{\n  \"flags\": {\n  }\n}\n");
 
@@ -101,6 +101,15 @@ public final class FlagFile {
         return second == 0
                 ? json
                 : json.substring(0, second) + json.substring(second).stripIndent();
+    }
+
+    /** Gives a flag the definition that it has in another content, or removes it if that has none. */
+    public FlagFile copy(String name, FlagFile source) {
+        if (document.tree()
+                .path(FLAGS)
+                .path(name)
+                .equals(source.document.tree().path(FLAGS).path(name))) return this;
+        return source.readDefinition(name).map(text -> replace(name, text)).orElseGet(() -> remove(name));
     }
 
     public FlagFile remove(String name) {
@@ -220,11 +229,21 @@ public final class FlagFile {
         return write(name, List.of(DEFAULT_VARIANT), quote(requireVariant(require(name), variant)));
     }
 
-    /** Returns whether this content differs from an earlier one only in flags that are now off, and has at least one of those. */
-    public boolean onlySwitchesOff(FlagFile before) {
+    /**
+     * Returns whether this content differs from an earlier one only in flags that are now off, and at least one flag is changed or named.
+     *
+     * @param namedKeys the keys that the writer has named, although they may have had their values already
+     */
+    public boolean onlySwitchesOff(FlagFile before, List<String> namedKeys) {
         if (!listOtherMembers().equals(before.listOtherMembers())
                 || flags().size() != before.flags().size()) return false;
-        boolean changed = false;
+        FlagKeys keys = new FlagKeys(document);
+        if (!namedKeys.stream()
+                .allMatch(key -> keys.findFlag(key)
+                        .map(this::require)
+                        .filter(Flag::isOff)
+                        .isPresent())) return false;
+        boolean changed = !namedKeys.isEmpty();
         for (Flag flag : flags()) {
             JsonNode old = before.document.tree().path(FLAGS).path(flag.name());
             if (old.equals(flag.definition())) continue;

@@ -71,6 +71,33 @@ public final class FlagFileValidator {
                     new LinkedHashSet<>());
     }
 
+    /**
+     * Checks that each {@code $ref} of a valid file names a shared rule.
+     *
+     * @throws InvalidDocumentException as {@link #validate} does
+     */
+    public static void requireKnownRules(Document document) {
+        FlagFileValidator validator = new FlagFileValidator(document);
+        for (Map.Entry<String, JsonNode> flag : document.tree().path("flags").properties())
+            validator.checkReferences(
+                    flag.getValue().path("targeting"),
+                    JsonPointer.compile("/flags").appendProperty(flag.getKey()).appendProperty("targeting"));
+        validator.checkReferences(document.tree().path("$evaluators"), JsonPointer.compile("/$evaluators"));
+    }
+
+    private void checkReferences(JsonNode rule, JsonPointer path) {
+        JsonNode name = rule.path(RuleOperators.REFERENCE);
+        if (name.isTextual()
+                && !isReference(name)
+                && !document.tree().path("$evaluators").has(name.asText()))
+            throw invalid(
+                    path.appendProperty(RuleOperators.REFERENCE),
+                    "no such shared rule",
+                    "the name of a rule in $evaluators");
+        for (int i = 0; rule.isArray() && i < rule.size(); i++) checkReferences(rule.get(i), path.appendIndex(i));
+        rule.forEachEntry((member, value) -> checkReferences(value, path.appendProperty(member)));
+    }
+
     /** Checks the names that a rule returns. Computed names are known only when the rule is evaluated. */
     private void checkResults(JsonNode rule, JsonPointer path, JsonNode variants, Set<String> visited) {
         if (rule.isTextual() && !rule.asText().isEmpty() && !variants.has(rule.asText()) && !isReference(rule))

@@ -3,6 +3,8 @@ package dev.attune.config.flags;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.config.record.Excerpts;
 import dev.attune.model.flags.RuleOperators;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -12,10 +14,10 @@ import java.util.stream.Collectors;
 
 /** Says what a flag serves, in the words of the CLI, the console and the history. */
 public final class FlagWords {
-    private static final String CODE_DEFAULT = "the default in the code";
+    private static final String CODE_DEFAULT = "the default in the application's code";
     private static final int LENGTH_MAX = 200;
-    private static final Map<String, String> OPERATORS =
-            Map.of("in", "is one of", "==", "is", "===", "is", "starts_with", "starts with", "ends_with", "ends with");
+    private static final Map<String, String> OPERATORS = Map.of(
+            "in", "is one of", "==", "equals", "===", "equals", "starts_with", "starts with", "ends_with", "ends with");
 
     private FlagWords() {}
 
@@ -53,6 +55,15 @@ public final class FlagWords {
                         .stripTrailingZeros()
                         .toPlainString()
                 + "%";
+    }
+
+    /** Parses a percentage such as {@code 0.5} or {@code 10%}. */
+    public static BigDecimal parsePercentage(String text) {
+        String number = text.replace('%', ' ').strip();
+        if (number.matches("[0-9]{0,9}\\.?[0-9]{1,9}")) return new BigDecimal(number);
+        throw new AttuneException(
+                ErrorCode.INVALID_ARGUMENT,
+                "percentage: " + Excerpts.truncate(text, LENGTH_MAX) + " (expected: a number such as 0.5 or 10)");
     }
 
     private static String describeCondition(JsonNode condition) {

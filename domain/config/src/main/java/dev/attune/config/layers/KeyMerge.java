@@ -4,6 +4,8 @@ import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.KeyOutline;
 import dev.attune.config.edit.TextCopier;
+import dev.attune.config.flags.FlagFile;
+import dev.attune.config.flags.FlagKeys;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
@@ -57,7 +59,23 @@ public final class KeyMerge {
     public static Optional<Merged> combine(Document base, Document written, Document layer, KeySet keys) {
         if (keys.isWholeFile()) return Optional.of(new Merged(layer, true));
         if (!KeyedText.areComparable(base, written) || !KeyedText.areComparable(base, layer)) return Optional.empty();
-        return KeyedText.attempt(() -> new KeyMerge(base, written, layer, keys)).flatMap(KeyMerge::findBest);
+        return KeyedText.attempt(
+                        () -> new KeyMerge(copyFlags(base, layer, keys), copyFlags(written, layer, keys), layer, keys))
+                .flatMap(KeyMerge::findBest);
+    }
+
+    /** Flattened keys do not show where a flag's name ends, so each flag is copied as one text. */
+    private static Document copyFlags(Document target, Document layer, KeySet keys) {
+        FlagFile source = FlagFile.of(layer).orElse(null);
+        FlagFile result = FlagFile.of(target).orElse(null);
+        if (source == null || result == null) return target;
+        List<String> flags = new FlagKeys(layer, target)
+                .names().stream()
+                        .filter(name -> keys.contains(FlagKeys.toKey(name)))
+                        .toList();
+        KeyEdits.requireAffordable(flags.size(), target.bytes().size());
+        for (String name : flags) result = result.copy(name, source);
+        return result.document();
     }
 
     /** Returns the content with two edits of the base; empty if they change the same key, or a key would lose its place. */

@@ -1,6 +1,7 @@
 package dev.attune.config.layers;
 
 import dev.attune.config.edit.KeyEdit;
+import dev.attune.config.flags.FlagFile;
 import dev.attune.config.format.Document;
 import dev.attune.config.record.Excerpts;
 import dev.attune.model.wire.Decoder;
@@ -11,12 +12,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of a write, a rollout or a canary rule. A list is one key, and so is a file without keys. Immutable. */
+/** The keys of a write, a rollout or a canary rule. A list is one key, and so are a flag and a file without keys. Immutable. */
 public final class KeySet {
     public static final KeySet NONE = new KeySet(Stream.empty());
     public static final KeySet WHOLE_FILE = new KeySet(Stream.of(ScopedKey.ROOT));
@@ -25,7 +27,7 @@ public final class KeySet {
     private static final int NAME_LENGTH_MAX = 200;
     private static final String PROFILE_START = " (profile ";
     private static final Pattern FLAG_FIELD = Pattern.compile(
-            "(?s)^(flags[.\\[].+?)\\.(?:state|variants|defaultVariant|targeting|metadata)(?:[.\\[].*)?$");
+            "(?s)^(flags[.\\[].+?)\\.(?:state|defaultVariant|(?:variants|targeting|metadata)(?:[.\\[].*)?)$");
 
     private final Set<ScopedKey> keys;
 
@@ -37,8 +39,9 @@ public final class KeySet {
     public static KeySet between(Document one, Document other) {
         if (one.format() == other.format() && one.bytes().equals(other.bytes())) return NONE;
         if (!KeyedText.areComparable(one, other)) return WHOLE_FILE;
+        boolean hasFlags = FlagFile.of(one).or(() -> FlagFile.of(other)).isPresent();
         return KeyedText.attempt(() -> KeyedValues.of(one).listDifferences(KeyedValues.of(other)))
-                .map(changed -> new KeySet(changed.stream()))
+                .map(changed -> new KeySet(hasFlags ? changed.stream().map(KeySet::toFlag) : changed.stream()))
                 .orElse(WHOLE_FILE);
     }
 
@@ -82,7 +85,13 @@ public final class KeySet {
     }
 
     boolean contains(ScopedKey key) {
-        return isWholeFile() || keys.contains(key.toUnit());
+        return isWholeFile() || keys.contains(key.toUnit()) || keys.contains(toFlag(key));
+    }
+
+    /** Works like {@link #contains}, and also holds for a flag of which this set has single keys, as an author names them. */
+    private Predicate<ScopedKey> touches() {
+        Set<ScopedKey> flags = keys.stream().map(KeySet::toFlag).collect(Collectors.toSet());
+        return key -> contains(key) || flags.contains(key);
     }
 
     public boolean overlaps(KeySet other) {
@@ -90,7 +99,7 @@ public final class KeySet {
     }
 
     public KeySet intersect(KeySet other) {
-        return isWholeFile() ? other : new KeySet(keys.stream().filter(other::contains));
+        return isWholeFile() ? other : new KeySet(keys.stream().filter(other.touches()));
     }
 
     public KeySet union(KeySet other) {
@@ -98,19 +107,13 @@ public final class KeySet {
     }
 
     public KeySet without(KeySet other) {
-        return new KeySet(keys.stream().filter(each -> !other.contains(each)));
+        return new KeySet(keys.stream().filter(other.touches().negate()));
     }
 
     /** Returns those keys whose {@link #names} are among these. */
     public KeySet retainNames(Collection<String> names) {
         Set<String> wanted = new LinkedHashSet<>(names);
         return new KeySet(keys.stream().filter(each -> wanted.contains(toName(each))));
-    }
-
-    /** Works like {@link #without}, and also removes the other fields of those keys' flags. */
-    public KeySet withoutFlags(KeySet other) {
-        KeySet flags = other.toFlags();
-        return new KeySet(keys.stream().filter(each -> !flags.contains(toFlag(each))));
     }
 
     /** Returns this set without the keys that are named, or have an element that is. A name without a profile stands for all profiles. */
@@ -141,7 +144,9 @@ public final class KeySet {
     }
 
     private static ScopedKey toFlag(ScopedKey key) {
-        return new ScopedKey(key.profile(), FLAG_FIELD.matcher(key.key()).replaceFirst("$1"));
+        return key.key().startsWith("flags")
+                ? new ScopedKey(key.profile(), FLAG_FIELD.matcher(key.key()).replaceFirst("$1"))
+                : key;
     }
 
     /** Returns each key as {@code KEY} or {@code PROFILE:KEY}. The name of the whole file is empty. */

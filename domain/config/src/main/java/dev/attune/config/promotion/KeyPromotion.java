@@ -142,6 +142,14 @@ public final class KeyPromotion {
         return hasWithin(sourceIds, identify(profile, KeyPath.join(path) + ".variants"));
     }
 
+    /** Returns the path of the list, flag or shared rule that has a key in the source; empty for none. */
+    public List<String> findSourceUnit(KeyDifference difference) {
+        return Optional.ofNullable(difference.source())
+                .flatMap(entry -> findUnit(entry, true))
+                .map(Unit::path)
+                .orElse(List.of());
+    }
+
     /** Returns whether a key of the target is in a list or a flag that the source has too. */
     public boolean isInSharedUnit(KeyDifference difference) {
         return Optional.ofNullable(difference.target())

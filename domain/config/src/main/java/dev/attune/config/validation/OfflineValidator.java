@@ -77,6 +77,7 @@ public final class OfflineValidator {
             if (file.file().equals(FlagFileValidator.FILE) && FlagFileValidator.definesFlags(document)) {
                 FlagFileValidator.validate(document);
                 FlagFileValidator.requireKnownVariants(document);
+                FlagFileValidator.requireKnownRules(document);
             }
             checkSchema(file, document, warnings);
             checkReferences(file, document, warnings);

@@ -64,17 +64,17 @@ class FlagFileTest {
         FlagFile disabled = parse(TEXT.replace("ENABLED", "DISABLED"));
         assertThat(disabled.require("checkout").isOff()).isFalse();
         assertThat(serving(disabled.switchOff("checkout", null), "checkout")).isEqualTo("off");
-        assertThat(disabled.onlySwitchesOff(file)).isFalse();
+        assertThat(disabled.onlySwitchesOff(file, List.of())).isFalse();
     }
 
     @Test
     void onlySwitchesOff_holdsForNothingElse() {
         FlagFile off = file.switchOff("checkout", null).switchOff("theme", "b");
-        assertThat(off.onlySwitchesOff(file)).isTrue();
-        assertThat(file.onlySwitchesOff(off)).isFalse();
-        assertThat(file.onlySwitchesOff(file)).isFalse();
-        assertThat(off.remove("checkout.v2").onlySwitchesOff(file)).isFalse();
-        assertThat(parse(off.document().text().replace("@example", "@other")).onlySwitchesOff(file))
+        assertThat(off.onlySwitchesOff(file, List.of())).isTrue();
+        assertThat(file.onlySwitchesOff(off, List.of())).isFalse();
+        assertThat(file.onlySwitchesOff(file, List.of())).isFalse();
+        assertThat(off.remove("checkout.v2").onlySwitchesOff(file, List.of())).isFalse();
+        assertThat(parse(off.document().text().replace("@example", "@other")).onlySwitchesOff(file, List.of()))
                 .isFalse();
     }
 

@@ -168,7 +168,7 @@ final class AuditedRoutesTest {
             "compareDraft",
             "maskDraft",
             "editDraft",
-            "editJsonDraft",
+            "editFlagDraft",
             "editPolicyDraft",
             "backtestPolicies",
             "compareSource",

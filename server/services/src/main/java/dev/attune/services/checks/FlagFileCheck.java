@@ -1,5 +1,6 @@
 package dev.attune.services.checks;
 
+import dev.attune.config.diff.FlagDiff;
 import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.config.format.Document;
 import dev.attune.model.Bytes;
@@ -20,5 +21,9 @@ final class FlagFileCheck {
         if (!wasFlags && !FlagFileValidator.definesFlags(content)) return;
         FlagFileValidator.validate(content);
         FlagFileValidator.requireKnownVariants(content);
+        // A stored flag whose rule is missing must not stand in the way of a kill switch.
+        if (!wasFlags
+                || !new FlagDiff(FlagFileValidator.FILE, current, content.bytes(), NodeLimits.parsing())
+                        .onlySwitchesOff()) FlagFileValidator.requireKnownRules(content);
     }
 }

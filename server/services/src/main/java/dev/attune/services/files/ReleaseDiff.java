@@ -1,5 +1,6 @@
 package dev.attune.services.files;
 
+import dev.attune.config.diff.FlagDiff;
 import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.edit.CredentialRule;
 import dev.attune.config.edit.Credentials;
@@ -58,6 +59,7 @@ public record ReleaseDiff(
         Bytes older = before.map(view -> view.release().text()).orElse(Bytes.EMPTY);
         keys.addAll(KeyDiff.betweenProfiles(
                 file, after.format(), older, after.release().text(), NodeLimits.parsing()));
+        keys = new FlagDiff(file, older, after.release().text(), NodeLimits.parsing()).summarize(keys);
         keys.replaceAll(
                 each -> each.mapValues(value -> CredentialRule.matches(each.key(), value) ? SecretSyntax.MASK : value));
         return keys;

@@ -1,5 +1,6 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.config.diff.FlagDiff;
 import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.format.Document;
 import dev.attune.config.release.Pointer;
@@ -53,7 +54,8 @@ final class ContentPreview {
         return new CheckResult(
                 snapshot.current(),
                 Optional.empty(),
-                mask(keys),
+                mask(new FlagDiff(next.file(), snapshot.readCurrentContent(), next.bytes(), NodeLimits.parsing())
+                        .summarize(keys)),
                 mask(overwrites),
                 unresolved,
                 snapshot.environment(),

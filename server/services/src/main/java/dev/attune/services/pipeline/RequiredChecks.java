@@ -1,5 +1,7 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.config.edit.KeyEdit;
+import dev.attune.config.flags.FlagFile;
 import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.KeyPatterns;
@@ -109,9 +111,19 @@ public enum RequiredChecks {
     }
 
     private static boolean switchesFlagsOff(ResolvedEdit edit) {
-        return edit.file().file().equals(FlagFileValidator.FILE)
-                && !(edit.edit() instanceof FileEdit.OfCanary)
-                && findKeys(edit).filter(keys -> keys.setsOnly(OFF)).isPresent();
+        if (!edit.file().file().equals(FlagFileValidator.FILE) || edit.edit() instanceof FileEdit.OfCanary)
+            return false;
+        WrittenKeys keys = findKeys(edit).orElse(null);
+        if (keys == null) return false;
+        FileSnapshot file = edit.snapshot();
+        Optional<FlagFile> before = FlagFile.of(file.parse(file.readRelease(file.current())));
+        if (before.isEmpty()) return keys.setsOnly(OFF);
+        List<KeyEdit> named = edit.edit() instanceof FileEdit.EditKeys own ? own.keys() : List.of();
+        return edit.newContent()
+                .flatMap(next -> FlagFile.of(next.parse()))
+                .filter(next -> next.onlySwitchesOff(
+                        before.get(), named.stream().map(KeyEdit::key).toList()))
+                .isPresent();
     }
 
     private static boolean isListed(ResolvedEdit edit, DeliveryDefaults environment) {

@@ -3,7 +3,6 @@ package dev.attune.services.pipeline;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ScheduledRelease;
-import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.config.format.Document;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.FilePlanner;
@@ -97,7 +96,7 @@ public final class ScheduleWarnings {
                 runCheck(file, () -> {
                     KeySet keys = compare(own.readBase(file), own.readContent(file));
                     KeySet theirs = compare(other.readBase(file), other.readContent(file));
-                    warn(address, other.change, selectTouched(address, theirs, keys), keys.overlaps(theirs));
+                    warn(address, other.change, theirs.intersect(keys), keys.overlaps(theirs));
                 });
             }
         }
@@ -122,15 +121,9 @@ public final class ScheduleWarnings {
             warn(
                     file.file(),
                     other.change,
-                    selectTouched(file.file(), theirs, keys),
+                    theirs.intersect(keys),
                     compare(base, next).overlaps(theirs));
         }
-    }
-
-    private static KeySet selectTouched(Coordinate file, KeySet scheduled, KeySet written) {
-        return file.file().equals(FlagFileValidator.FILE)
-                ? scheduled.toFlags().intersect(written.toFlags())
-                : scheduled.intersect(written);
     }
 
     private static void warn(Coordinate file, Change change, KeySet touched, boolean conflicts) {

@@ -140,7 +140,7 @@ final class SourceMerge {
         boolean keyed = !different.isWholeFile();
         KeySet edits = mayStay.apply(keyed ? different.intersect(toKeys(edited)) : different);
         KeySet staying = keyed
-                ? edits.withoutFlags(toKeys(changed.keySet()).withRelatives(current))
+                ? edits.without(toKeys(changed.keySet()).withRelatives(current))
                 : changed.isEmpty() && edited.contains(TEXT) ? edits : KeySet.NONE;
         if (onlySecrets) staying = KeySet.NONE;
         kept.addAll(staying.names());

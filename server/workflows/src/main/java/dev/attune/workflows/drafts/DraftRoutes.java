@@ -5,8 +5,8 @@ import dev.attune.access.Verb;
 import dev.attune.api.drafts.DraftDiffResponse;
 import dev.attune.api.drafts.DraftRequest;
 import dev.attune.api.drafts.DraftResponse;
-import dev.attune.api.drafts.JsonDraftRequest;
-import dev.attune.api.drafts.JsonDraftResponse;
+import dev.attune.api.drafts.FlagDraftRequest;
+import dev.attune.api.drafts.FlagDraftResponse;
 import dev.attune.api.drafts.PolicyDraftRequest;
 import dev.attune.api.drafts.PolicyDraftResponse;
 import dev.attune.http.Reply;
@@ -38,13 +38,13 @@ public final class DraftRoutes implements Routes {
                 .accepts(DraftRequest.class)
                 .returns(200, DraftDiffResponse.class)
                 .summary("Lists the keys in which a content differs from a release."));
-        table.add(Route.post(FileRequests.FILE + "/draft/json", Permission.READ, "editJsonDraft", this::editJson)
+        table.add(Route.post(FileRequests.FILE + "/draft/flags", Permission.READ, "editFlagDraft", this::editFlags)
                 .query("cluster", "cluster of the file; default when absent")
                 .body(Route.BODY_BYTES_CAP)
                 .needs(Verb.READ)
-                .accepts(JsonDraftRequest.class)
-                .returns(200, JsonDraftResponse.class)
-                .summary("Sets, removes or reads whole members of JSON content. Releases nothing."));
+                .accepts(FlagDraftRequest.class)
+                .returns(200, FlagDraftResponse.class)
+                .summary("Edits and describes the feature flags in a content. Releases nothing."));
         table.add(Route.post(FileRequests.FILE + "/draft/policy", Permission.READ, "editPolicyDraft", this::editPolicy)
                 .query("cluster", "cluster of the file; default when absent")
                 .body(Route.BODY_BYTES_CAP)
@@ -70,10 +70,10 @@ public final class DraftRoutes implements Routes {
         return Reply.json(200, result);
     }
 
-    private Reply editJson(Request request) {
+    private Reply editFlags(Request request) {
         request.declareReadOnly();
-        JsonDraftResponse result = drafts.editJson(
-                request.principal(), FileRequests.coordinate(request), request.json(JsonDraftRequest.class));
+        FlagDraftResponse result = drafts.editFlags(
+                request.principal(), FileRequests.coordinate(request), request.json(FlagDraftRequest.class));
         return Reply.json(200, result);
     }
 

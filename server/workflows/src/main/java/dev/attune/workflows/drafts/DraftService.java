@@ -6,16 +6,17 @@ import dev.attune.api.ApiValues;
 import dev.attune.api.drafts.DraftDiffResponse;
 import dev.attune.api.drafts.DraftRequest;
 import dev.attune.api.drafts.DraftResponse;
-import dev.attune.api.drafts.JsonDraftRequest;
-import dev.attune.api.drafts.JsonDraftResponse;
+import dev.attune.api.drafts.FlagDraftRequest;
+import dev.attune.api.drafts.FlagDraftResponse;
 import dev.attune.api.drafts.PolicyDraftRequest;
 import dev.attune.api.drafts.PolicyDraftResponse;
+import dev.attune.config.diff.FlagDiff;
 import dev.attune.config.diff.KeyDiff;
-import dev.attune.config.edit.JsonMembers;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.KeyOutline;
 import dev.attune.config.edit.SecretMarks;
+import dev.attune.config.flags.FlagFile;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
@@ -23,6 +24,7 @@ import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.files.FileJson;
 import dev.attune.services.files.FileRequests;
@@ -39,6 +41,7 @@ import dev.attune.services.secrets.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Applies edits to a caller's content and lists its keys. It never decrypts a secret. Thread-safe; blocks. */
@@ -112,32 +115,33 @@ public final class DraftService {
                         .orElse(Map.of())));
         keys.addAll(
                 KeyDiff.betweenProfiles(file.file(), format, before.release().text(), content, NodeLimits.parsing()));
-        return new DraftDiffResponse(
-                FileJson.changedKeys(keys.stream().map(Secrets::maskValues).toList()));
+        FlagDiff flags = new FlagDiff(file.file(), before.release().text(), content, NodeLimits.parsing());
+        return new DraftDiffResponse(FileJson.changedKeys(
+                flags.summarize(keys).stream().map(Secrets::maskValues).toList()));
     }
 
-    /** Replaces or removes whole members of JSON content. */
-    JsonDraftResponse editJson(Principal caller, Coordinate file, JsonDraftRequest request) {
+    /** Edits the flags in a content, and describes them. */
+    FlagDraftResponse editFlags(Principal caller, Coordinate file, FlagDraftRequest request) {
         caller.require(file, Verb.READ);
-        List<JsonDraftRequest.Edit> edits = ApiValues.orEmpty(request.edits());
+        List<FlagDraftRequest.Edit> edits = ApiValues.orEmpty(request.edits());
         KeyEditRequests.requireFew(edits.size());
-        long added = edits.stream()
-                .mapToLong(each -> ApiValues.orEmpty(each.json()).length())
-                .sum();
+        long added = edits.stream().mapToLong(each -> each.toString().length()).sum();
         Bytes content = readContent(caller, file, FileRequests.decodeContent(request.text(), request.base64()));
         LIMITS.requireSize(content);
         KeyEdits.requireAffordable(edits.size(), content.size() + added);
-        Document document = Document.read(file.file(), Format.JSON, content, NodeLimits.parsing());
-        for (JsonDraftRequest.Edit each : edits) {
-            LIMITS.requireSize(Bytes.utf8(ApiValues.orEmpty(each.json())));
-            document = JsonMembers.write(document, ApiValues.orEmpty(each.path()), each.json());
-            LIMITS.requireSize(document.bytes());
+        Optional<FlagFile> flags = content.isEmpty() || !edits.isEmpty()
+                ? Optional.of(FlagFile.parse(content, NodeLimits.parsing()))
+                : FlagFile.of(Document.storedOrBinary(FlagSources.FILE, Format.JSON, content, NodeLimits.parsing()));
+        for (FlagDraftRequest.Edit each : edits) {
+            LIMITS.requireSize(Bytes.utf8(each.toString()));
+            flags = flags.map(before -> FlagDrafts.apply(before, each));
+            content = flags.orElseThrow().document().bytes();
+            LIMITS.requireSize(content);
         }
-        List<String> path = request.read();
-        return new JsonDraftResponse(
-                TextFile.shown(document.bytes()),
-                FileJson.encodeUnlessUtf8(document.bytes()),
-                path == null ? null : JsonMembers.read(document, path).orElse(null));
+        return new FlagDraftResponse(
+                TextFile.shown(content),
+                FileJson.encodeUnlessUtf8(content),
+                flags.map(FlagDrafts::describe).orElse(null));
     }
 
     /** Sets the mode of one policy in the content of a policy file. */

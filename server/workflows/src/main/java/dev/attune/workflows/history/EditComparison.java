@@ -4,7 +4,10 @@ import dev.attune.api.files.DiffResponse;
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.config.audit.AuditTexts;
 import dev.attune.config.audit.WriteRecord.Edit;
+import dev.attune.config.diff.FlagDiff;
 import dev.attune.config.diff.KeyDiff;
+import dev.attune.config.flags.FlagFileValidator;
+import dev.attune.config.flags.FlagKeys;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.FileKeys;
@@ -13,11 +16,13 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.pipeline.RequiredChecks;
 import dev.attune.services.secrets.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /** Finds the keys that edits changed, by comparing their releases. One instance serves one page. Not thread-safe; blocks. */
 final class EditComparison {
@@ -44,8 +49,12 @@ final class EditComparison {
 
     /** Returns an edit with its keys; empty if it is not known to change the selected key. */
     Optional<HistoryPage.File> describe(Edit edit) {
+        FlagDiff flags = compareFlags(edit);
         Optional<List<KeyDiff.Entry>> changed = compare(edit)
-                .map(all -> all.stream().filter(each -> isSelected(each.key())).toList());
+                .map(all -> edit.keys() == null ? flags.summarize(all) : all)
+                .map(all -> all.stream()
+                        .filter(each -> isSelected(each.key(), flags.keys()))
+                        .toList());
         int count = changed.map(List::size).orElse(0);
         if (count == 0 && !key.isEmpty()) return Optional.empty();
         listedKeys += Math.min(count, KEYS_MAX);
@@ -65,8 +74,28 @@ final class EditComparison {
                 count > KEYS_MAX ? count - KEYS_MAX : null));
     }
 
-    private boolean isSelected(String name) {
-        return key.isEmpty() || name.equals(key) || name.startsWith(key + ".") || name.startsWith(key + "[");
+    private boolean isSelected(String name, FlagKeys flags) {
+        if (key.isEmpty()) return true;
+        if (flags.findFlag(name).isPresent()) return flags.selects(key, name);
+        return name.equals(key) || name.startsWith(key + ".") || name.startsWith(key + "[");
+    }
+
+    /** Returns whether an edit is known to do nothing but switch flags off. */
+    boolean switchesFlagsOff(Edit edit) {
+        if (!edit.file().file().equals(FlagFileValidator.FILE)) return false;
+        FlagDiff flags = compareFlags(edit);
+        if (!flags.keys().names().isEmpty()) return flags.onlySwitchesOff();
+        return compare(edit)
+                .filter(keys -> !keys.isEmpty()
+                        && keys.stream().allMatch(each -> each.after() != null && RequiredChecks.isOff(each.after())))
+                .isPresent();
+    }
+
+    private FlagDiff compareFlags(Edit edit) {
+        String name = edit.file().file();
+        LongFunction<Bytes> content =
+                number -> name.equals(FlagFileValidator.FILE) ? toContent(read(edit.file(), number)) : Bytes.EMPTY;
+        return new FlagDiff(name, content.apply(edit.before()), content.apply(edit.after()), NodeLimits.parsing());
     }
 
     /** A value that becomes a secret is masked on both sides, because it may be the same. */

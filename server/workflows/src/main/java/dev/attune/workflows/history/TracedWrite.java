@@ -85,13 +85,7 @@ public record TracedWrite(String environment, AuditedWrite write, RolloutIndexCa
     public boolean turnsOff(StoreView view) {
         if (!write.files().stream().allMatch(each -> each.file().file().equals(FlagFileValidator.FILE))) return false;
         EditComparison comparison = new EditComparison(view, "");
-        return write.complete(view).files().stream()
-                .allMatch(edit -> comparison
-                        .compare(edit)
-                        .filter(keys -> !keys.isEmpty()
-                                && keys.stream()
-                                        .allMatch(each -> each.after() != null && RequiredChecks.isOff(each.after())))
-                        .isPresent());
+        return write.complete(view).files().stream().allMatch(comparison::switchesFlagsOff);
     }
 
     /** Returns the author of its change request, or else its caller. */

@@ -15,6 +15,8 @@ import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.KeyOutline;
 import dev.attune.config.edit.SecretMarks;
+import dev.attune.config.flags.FlagFile;
+import dev.attune.config.flags.FlagKeys;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.KeyPatterns;
@@ -77,6 +79,7 @@ final class FileComparison {
     private final @Nullable KeyPromotion promotion;
 
     private final List<KeyDifference> differences;
+    private final FlagKeys flagKeys;
 
     FileComparison(Side source, Side target, Secrets secrets, EditResolver resolver, FilePermissions permissions) {
         this.resolver = resolver;
@@ -95,6 +98,7 @@ final class FileComparison {
                         && (hasValues(from) || hasValues(to))
                 ? new KeyPromotion(from, to)
                 : null;
+        flagKeys = new FlagKeys(from, to);
         differences = promotion == null ? List.of() : promotion.findDifferences(this::compareValues);
     }
 
@@ -301,7 +305,7 @@ final class FileComparison {
                         .filter(Objects::nonNull)
                         .flatMap(file -> file.documents().stream())
                         .flatMap(part -> part.keys().keySet().stream())
-                        .anyMatch(key -> KeyPatterns.matches(pattern, key));
+                        .anyMatch(key -> KeyPatterns.matches(pattern, key) && flagKeys.selects(pattern, key));
     }
 
     /**
@@ -339,17 +343,45 @@ final class FileComparison {
         List<KeyDifference> copied = new ArrayList<>();
         List<KeyDifference> skipped = new ArrayList<>();
         for (KeyDifference each : differences) {
-            if (!all && !keys.matches(each.key())) continue;
+            if (!all && !isSelected(keys, each)) continue;
             if (selection.rollingOut.contains(each.profile(), each.key())) continue;
             boolean wanted = keys.patterns().contains(each.key()) || isCopiedUnnamed(promotion, each, selection);
             if (wanted && !environmentKeys.matchesAnySpelling(each.key())) copied.add(each);
             else skipped.add(each);
         }
+        List<KeyDifference> rules = listMissingRules(copied);
+        skipped.removeAll(rules);
+        copied.addAll(rules);
         return createPlan(
                 copied.isEmpty() ? null : copyKeys(promotion, copied),
                 describeKeys(copied, Map.of()),
                 describeKeys(skipped, all ? selection.kept : Map.of()),
                 selection);
+    }
+
+    private boolean isSelected(KeyPatterns keys, KeyDifference difference) {
+        return keys.patterns().stream().anyMatch(pattern -> flagKeys.selects(pattern, difference.key()));
+    }
+
+    /** Returns the keys of the shared rules that the copied flags need and the target lacks. A rule that it has may serve its other flags. */
+    private List<KeyDifference> listMissingRules(List<KeyDifference> copied) {
+        FlagFile flags = Optional.ofNullable(from).flatMap(FlagFile::of).orElse(null);
+        if (flags == null) return List.of();
+        Set<List<String>> missing = copied.stream()
+                .flatMap(each -> flagKeys.findFlag(each.key()).stream())
+                .distinct()
+                .flatMap(name -> flags.find(name).stream())
+                .flatMap(flag -> flag.listSharedRules().stream())
+                .filter(rule ->
+                        to == null || !to.tree().path(FlagFile.SHARED_RULES).has(rule))
+                .map(rule -> List.of(FlagFile.SHARED_RULES, rule))
+                .collect(Collectors.toSet());
+        Set<KeyDifference> done = new HashSet<>(copied);
+        return differences.stream()
+                .filter(each -> !done.contains(each) && !environmentKeys.matchesAnySpelling(each.key()))
+                .filter(each ->
+                        missing.contains(Objects.requireNonNull(promotion).findSourceUnit(each)))
+                .toList();
     }
 
     private Document copyKeys(KeyPromotion promotion, List<KeyDifference> keys) {
@@ -381,7 +413,7 @@ final class FileComparison {
                 && differences.stream()
                         .filter(each ->
                                 each.kind() == DifferenceKind.TARGET_ONLY && keys.contains(each.profile(), each.key()))
-                        .filter(each -> selected.patterns().isEmpty() || selected.matches(each.key()))
+                        .filter(each -> selected.patterns().isEmpty() || isSelected(selected, each))
                         .filter(Predicate.not(promotion::isInSharedUnit))
                         .anyMatch(each -> !environmentKeys.matchesAnySpelling(each.key()));
     }

@@ -3,12 +3,15 @@ package dev.attune.workflows.timeline;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.config.change.Change;
+import dev.attune.config.diff.FlagDiff;
 import dev.attune.config.diff.KeyDiff;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.config.Release;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.record.Phase;
@@ -21,6 +24,7 @@ import dev.attune.services.files.FileService;
 import dev.attune.services.files.FileView;
 import dev.attune.services.files.ReleasePage;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.outcomes.ReleaseOutcome;
 import dev.attune.services.outcomes.ReleaseOutcome.Deletion;
 import dev.attune.services.rollouts.RolloutService;
@@ -239,12 +243,26 @@ public final class TimelineService {
             try {
                 keys = KeyDiff.between(
                         readKeys(entry.file(), entry.replaced()), readKeys(entry.file(), entry.number()));
+                keys = new FlagDiff(
+                                entry.file().file(),
+                                readFlags(entry.file(), entry.replaced()),
+                                readFlags(entry.file(), entry.number()),
+                                NodeLimits.parsing())
+                        .summarize(keys);
             } catch (AttuneException e) {
                 if (e.code() != ErrorCode.NOT_FOUND) throw e;
                 appendWithGap(entry);
                 return;
             }
             append(entry, keys);
+        }
+
+        private Bytes readFlags(Coordinate file, long release) {
+            return release == 0 || !file.file().equals(FlagSources.FILE)
+                    ? Bytes.EMPTY
+                    : files.read(caller, file, release, ReadLevel.STALE)
+                            .release()
+                            .text();
         }
 
         /** Adds an entry whose predecessor was purged, or removed by retention. */

@@ -494,7 +494,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         String path = "envs/prod/apps/web/files/flags.json";
         String flags =
                 "{\"flags\": {\r\n  \"new.ui\": {\"state\": \"%s\", \"variants\": {\"on\": true, \"off\": false}, \"defaultVariant\": \"%s\"%s}\r\n}}";
-        String split = "{\"fractional\":[[\"on\",10],[\"off\",90]]}";
+        String split = "{\"fractional\": [[\"on\", 5], [\"off\", 995]]}";
         server.put("prod", "web", "flags.json", flags.formatted("DISABLED", "off", ""));
         server.put("staging", "web", "flags.json", flags.formatted("ENABLED", "on", ""));
         browser.open("envs/prod/flags");
@@ -502,15 +502,15 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.sees("on Until you release: The default in the application's code");
         browser.click("Targeting");
         browser.click("Percentage");
-        browser.fill("Weight of on", "10");
+        browser.fill("Percentage of on", "0.5");
         browser.confirm("Add to draft");
         browser.release();
-        awaitContent(path, flags.formatted("ENABLED", "on", ", \"targeting\": " + split));
+        awaitContent(path, flags.formatted("ENABLED", "off", ", \"targeting\": " + split));
         awaitSwitch("new.ui", true);
 
         browser.click("Feature flags");
         browser.click("All environments");
-        browser.sees("Flag staging prod new.ui On on On on 10% · off 90%");
+        browser.sees("Flag staging prod new.ui On on On on 0.5% · off 99.5%");
         browser.click("Feature flags");
         browser.click("new.ui");
         browser.sees("off The rules apply again");
@@ -520,12 +520,12 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.click("Close");
         browser.release();
         awaitContent(
-                path, flags.formatted("ENABLED", "on", ", \"targeting\": {\"if\": [true, \"off\", " + split + "]}"));
+                path, flags.formatted("ENABLED", "off", ", \"targeting\": {\"if\": [true, \"off\", " + split + "]}"));
         awaitSwitch("new.ui", false);
 
         browser.click("Feature flags");
         browser.click("new.ui");
-        browser.sees("on 10% · off 90% Until you release: off");
+        browser.sees("on 0.5% · off 99.5% Until you release: off");
         browser.click("Edit the description");
         browser.fill("Description", "The <new> checkout");
         browser.confirm("Add to draft");
@@ -544,6 +544,16 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.fill("User attributes", "{\"uid\": 8}");
         browser.click("Evaluate");
         browser.sees("on = true");
+        browser.click("Close");
+
+        browser.click("New flag");
+        browser.fill("Name", "theme");
+        browser.fill("String variants", "dark, plain");
+        browser.confirm("Add to draft");
+        browser.click("theme");
+        browser.sees("Which variant means off?");
+        browser.confirm("Add to draft");
+        awaitSwitch("theme", false);
     }
 
     @Test

@@ -144,7 +144,7 @@ class ConsoleIT extends ConsoleFixture {
 
         browser.click("History of gift");
 
-        browser.sees("flags.gift.defaultVariant on off");
+        browser.sees("flags.gift on off");
         assertThat(browser.text()).doesNotContain("flags.other");
     }
 

@@ -23,8 +23,8 @@ final class ScheduleWarningsTest extends VotingFixture {
         assertThat(exits(0, "set " + flags + " flags.pay.later.defaultVariant on"))
                 .doesNotContain(WARNING);
         assertThat(exits(0, "unset " + flags + " flags.pay.targeting --emergency -m outage"))
-                .contains(WARNING + " flags.pay at", "attune change schedule " + environment + " " + launch)
-                .doesNotContain("conflict");
+                .contains(
+                        WARNING + " flags.pay at", "attune change schedule " + environment + " " + launch, "conflict");
         assertThat(exits(0, "set " + flags + " flags.pay.defaultVariant off")).contains(WARNING);
 
         ok("change schedule " + environment + " " + launch);

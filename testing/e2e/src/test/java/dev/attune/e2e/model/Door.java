@@ -45,7 +45,7 @@ record Door(String checks, String before, String steps) {
             updateSource, recordSource(Commit|Status)""",
             "They only read",
             """
-            listDraftKeys, maskDraft, previewFlag, compareDraft, edit(Json|Policy)?Draft, backtestPolicies, compareSource, dryRunSource, voteOn(Source|Edits),
+            listDraftKeys, maskDraft, previewFlag, compareDraft, edit(Flag|Policy)?Draft, backtestPolicies, compareSource, dryRunSource, voteOn(Source|Edits),
             check(GrayRule|Import|File)""",
             "They prepare a write for a door, or act on one that has passed it",
             """
@@ -201,7 +201,7 @@ record Door(String checks, String before, String steps) {
         doors.add(new Door("listed-keys", "environment settings prod --untested-key po*", SET));
         doors.add(new Door("listed-keys", "environment settings prod --untested-key shop:POOL", RELEASE));
         doors.add(new Door("emergency", "", SET + " --emergency -m outage"));
-        doors.add(new Door("flag-off", "@flags", "set prod/shop/flags.json flags.sale.state DISABLED"));
+        doors.add(new Door("flag-off", "@flags", "flag off prod/shop sale"));
         doors.add(new Door("cannot-wait", "", "@pin"));
         doors.add(new Door("undo", repaired, "rollback " + FILE + " 2 -y"));
         doors.add(new Door("undo", repaired, "rollback prod --write $WRITE -y"));

@@ -58,7 +58,7 @@ final class ReactingFleet {
 
     private boolean hasValue(Instance instance) {
         return !read(instance, App.SHOP.file).contains("pool: 200")
-                || read(instance, "flags.json").contains("DISABLED");
+                || read(instance, "flags.json").matches("(?s).*defaultVariant\\W+off.*");
     }
 
     private String read(Instance instance, String file) {

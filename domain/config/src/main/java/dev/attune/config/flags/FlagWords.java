@@ -2,9 +2,9 @@ package dev.attune.config.flags;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.config.record.Excerpts;
-import dev.attune.model.flags.RuleOperators;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.flags.RuleOperators;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;

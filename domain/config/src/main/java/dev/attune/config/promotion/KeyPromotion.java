@@ -1,12 +1,14 @@
 package dev.attune.config.promotion;
 
 import dev.attune.config.edit.DocumentStructure;
+import dev.attune.config.edit.JsonMembers;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.KeyOutline;
 import dev.attune.config.edit.LiteralType;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.edit.TextCopier;
+import dev.attune.config.flags.FlagFile;
 import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
@@ -328,6 +330,11 @@ public final class KeyPromotion {
             String name = KeyPath.join(unit.path);
             if (targetKeys.containsKey(identify(unit.profile, name))
                     && !each.getValue().contains(name)) continue;
+            if (source.file().equals(FlagFileValidator.FILE)
+                    && unit.path.size() == 2
+                    && unit.path.getFirst().equals(FlagFile.SHARED_RULES)
+                    && !result.tree().has(FlagFile.SHARED_RULES))
+                result = JsonMembers.write(result, List.of(FlagFile.SHARED_RULES), "{}");
             Optional<Document> next = copier.copy(result, unit.profile, unit.path, each.getValue());
             if (next.isEmpty()) continue;
             result = next.get();

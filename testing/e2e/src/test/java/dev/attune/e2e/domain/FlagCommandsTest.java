@@ -65,6 +65,13 @@ final class FlagCommandsTest extends SharedNodeFixture {
 
         ok("promote alike-from/flags/flags.json alike-to --key flags.checkout.defaultVariant");
         assertThat(ok("flag list alike-to")).containsPattern("checkout.v2 +off").containsPattern("checkout +on");
+
+        ok("flag remove alike-to checkout.v2");
+        ok("promote alike-from/flags/flags.json alike-to --key flags.checkout.v2");
+        assertThat(ok("flag list alike-to")).containsPattern("checkout.v2 +on");
+
+        ok("promote alike-from/flags/flags.json alike-new --key flags.checkout.v2");
+        assertThat(ok("flag list alike-new")).containsPattern("checkout.v2 +on").doesNotContain("checkout ");
     }
 
     @Test

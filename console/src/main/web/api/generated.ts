@@ -1189,6 +1189,51 @@ export interface components {
             /** @description The keys with a rollback that apply and promote do not undo. */
             rollbackKeys?: string[];
         };
+        FlagDraftRequest: {
+            text?: string;
+            base64?: string;
+            edits?: components["schemas"]["FlagDraftRequestEdit"][];
+        };
+        FlagDraftRequestEdit: {
+            flag?: string;
+            /** @description create, describe, on, off, percent, rules, default or remove */
+            action?: string;
+            /** @description For default; for on, off and percent if the flag leaves a choice. */
+            variant?: string;
+            /** @description The description for create and describe, a number for percent, or the JSON of the rules. */
+            value?: string;
+            /** @description For create: names that are their own values. Without any, the flag is boolean. */
+            variants?: string[];
+        };
+        FlagDraftResponse: {
+            text: string;
+            /** @description Present if the content is not UTF-8. */
+            base64?: string;
+            /** @description Absent if the content is not in flagd's format. */
+            flags?: components["schemas"]["FlagDraftResponseFlag"][];
+        };
+        FlagDraftResponseFlag: {
+            name: string;
+            description: string;
+            variants: string[];
+            defaultVariant: string;
+            offVariant?: string;
+            /** @description on; off, if its rules give everybody the off variant; suspended, if it was switched off and has kept its rules; or disabled */
+            state: string;
+            /** @description A line for each rule, and a last one for all other users. */
+            serves: string[];
+            /** @description The shares of the users who are assigned at random while it is on. */
+            shares: components["schemas"]["FlagDraftResponseShare"][];
+            /** @description The rules that apply while it is on, as they are written. */
+            rules: string;
+            /** @description The whole flag as it is written. */
+            definition: string;
+        };
+        FlagDraftResponseShare: {
+            variant: string;
+            /** Format: double */
+            share: number;
+        };
         FlagPreviewRequest: {
             /** @description The content of flags.json. */
             text?: string;
@@ -1588,26 +1633,6 @@ export interface components {
             /** @description live, restart_required, overridden, not_read, failed or unknown */
             effect: string;
             detail: string;
-        };
-        JsonDraftRequest: {
-            text?: string;
-            base64?: string;
-            edits?: components["schemas"]["JsonDraftRequestEdit"][];
-            /** @description The path of a member to return. */
-            read?: string[];
-        };
-        JsonDraftRequestEdit: {
-            /** @description The member names from the root. */
-            path?: string[];
-            /** @description The new value as JSON text. Without it, the member is removed. */
-            json?: string;
-        };
-        JsonDraftResponse: {
-            text: string;
-            /** @description Present if the content is not UTF-8. */
-            base64?: string;
-            /** @description The requested member as it is written, if it exists. */
-            member?: string;
         };
         KeyEditsRequest: {
             /** @description Applied in this order; at most 100. */
@@ -3412,6 +3437,11 @@ export type FileRollbackPlan = components['schemas']['FileRollbackPlan'];
 export type FileSettingsRequest = components['schemas']['FileSettingsRequest'];
 export type FileSettingsResponse = components['schemas']['FileSettingsResponse'];
 export type FileSource = components['schemas']['FileSource'];
+export type FlagDraftRequest = components['schemas']['FlagDraftRequest'];
+export type FlagDraftRequestEdit = components['schemas']['FlagDraftRequestEdit'];
+export type FlagDraftResponse = components['schemas']['FlagDraftResponse'];
+export type FlagDraftResponseFlag = components['schemas']['FlagDraftResponseFlag'];
+export type FlagDraftResponseShare = components['schemas']['FlagDraftResponseShare'];
 export type FlagPreviewRequest = components['schemas']['FlagPreviewRequest'];
 export type FlagPreviewResponse = components['schemas']['FlagPreviewResponse'];
 export type GrantInfo = components['schemas']['GrantInfo'];
@@ -3447,9 +3477,6 @@ export type InstanceSearchResponseCount = components['schemas']['InstanceSearchR
 export type InstanceStatus = components['schemas']['InstanceStatus'];
 export type InstanceStatusFileState = components['schemas']['InstanceStatusFileState'];
 export type InstanceStatusKey = components['schemas']['InstanceStatusKey'];
-export type JsonDraftRequest = components['schemas']['JsonDraftRequest'];
-export type JsonDraftRequestEdit = components['schemas']['JsonDraftRequestEdit'];
-export type JsonDraftResponse = components['schemas']['JsonDraftResponse'];
 export type KeyEditsRequest = components['schemas']['KeyEditsRequest'];
 export type KeyGrantInfo = components['schemas']['KeyGrantInfo'];
 export type KeyGrantRequest = components['schemas']['KeyGrantRequest'];

@@ -95,6 +95,9 @@ export function readTargeting({ rules }: Flag): Targeting | undefined {
 }
 
 /** Returns whether the default names no variant. A reference to another file is resolved only when the flag is served. */
-export function hasUnknownDefault({ defaultVariant: name, variants }: Pick<Flag, "defaultVariant" | "variants">): boolean {
+export function hasUnknownDefault({
+  defaultVariant: name,
+  variants,
+}: Pick<Flag, "defaultVariant" | "variants">): boolean {
   return name !== "" && !variants.includes(name) && !name.startsWith("${");
 }

@@ -149,7 +149,9 @@ function FlagList({ file, current, initialFilter }: { file: Coordinate; current:
       >
         <Table
           dense
-          rows={flags.filter(({ name, description }) => matchesFilter(filter, name, description)).map((flag) => [flag.name, flag] as const)}
+          rows={flags
+            .filter(({ name, description }) => matchesFilter(filter, name, description))
+            .map((flag) => [flag.name, flag] as const)}
           rowKey={([name]) => name}
           empty={t.noFlags}
           columns={[
@@ -211,7 +213,11 @@ function FlagList({ file, current, initialFilter }: { file: Coordinate; current:
               kind: "actions",
               cell: ([name, flag]) => (
                 <>
-                  <Button label={t.targeting} blocked={blocked} onClick={() => openDialog(<TargetingDialog flag={flag} write={write} />)} />
+                  <Button
+                    label={t.targeting}
+                    blocked={blocked}
+                    onClick={() => openDialog(<TargetingDialog flag={flag} write={write} />)}
+                  />
                   <Button
                     label={t.flagResults}
                     onClick={() => openDialog(<FlagResultsDialog file={file} flag={findReleased(flag) ?? flag} />)}

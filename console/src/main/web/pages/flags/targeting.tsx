@@ -10,7 +10,6 @@ import {
   toJsonLogic,
   readTargeting,
   type Flag,
-  type Targeting,
   type TargetingRule,
   type FlagEdit,
 } from "../../flags/model";
@@ -49,10 +48,10 @@ export function TargetingDialog({ flag, notice, write }: Props) {
       {!notice && ["disabled", "suspended"].includes(flag.state) && <Notice tone="warning">{t.flagDisabled}</Notice>}
       {targeting ? (
         <RuleFields
-            variants={variants}
-            rules={targeting.rules}
-            onChange={(rules) => setTargeting({ ...targeting, rules })}
-          />
+          variants={variants}
+          rules={targeting.rules}
+          onChange={(rules) => setTargeting({ ...targeting, rules })}
+        />
       ) : (
         <label class="field">
           <span>{t.customRule}</span>

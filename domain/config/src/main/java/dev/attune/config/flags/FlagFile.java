@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * {@link AttuneException} that says what the user must choose. Not thread-safe.
  */
 public final class FlagFile {
-    static final String FLAGS = "flags";
+    public static final String FLAGS = "flags";
     public static final String SHARED_RULES = "$evaluators";
 
     private static final Bytes EMPTY = Bytes.utf8("{\n  \"flags\": {\n  }\n}\n");
@@ -110,6 +110,15 @@ public final class FlagFile {
                 .path(name)
                 .equals(source.document.tree().path(FLAGS).path(name))) return this;
         return source.readDefinition(name).map(text -> replace(name, text)).orElseGet(() -> remove(name));
+    }
+
+    /** Gives a shared rule the definition that it has in another content, which must have it. */
+    public FlagFile copySharedRule(String name, FlagFile source) {
+        List<String> path = List.of(SHARED_RULES, name);
+        String rule = JsonMembers.read(source.document, path).orElseThrow();
+        JsonNode rules = document.tree().path(SHARED_RULES);
+        Document target = rules.isObject() ? document : JsonMembers.write(document, List.of(SHARED_RULES), "{}");
+        return new FlagFile(JsonMembers.write(target, path, rules.has(name) ? rule : removeIndent(rule)));
     }
 
     public FlagFile remove(String name) {

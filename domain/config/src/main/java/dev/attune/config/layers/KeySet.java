@@ -1,7 +1,6 @@
 package dev.attune.config.layers;
 
 import dev.attune.config.edit.KeyEdit;
-import dev.attune.config.flags.FlagFile;
 import dev.attune.config.format.Document;
 import dev.attune.config.record.Excerpts;
 import dev.attune.model.wire.Decoder;
@@ -39,10 +38,19 @@ public final class KeySet {
     public static KeySet between(Document one, Document other) {
         if (one.format() == other.format() && one.bytes().equals(other.bytes())) return NONE;
         if (!KeyedText.areComparable(one, other)) return WHOLE_FILE;
-        boolean hasFlags = FlagFile.of(one).or(() -> FlagFile.of(other)).isPresent();
         return KeyedText.attempt(() -> KeyedValues.of(one).listDifferences(KeyedValues.of(other)))
-                .map(changed -> new KeySet(hasFlags ? changed.stream().map(KeySet::toFlag) : changed.stream()))
+                .map(changed -> new KeySet(
+                        changed.stream().anyMatch(key -> key.key().startsWith("flags"))
+                                        && (hasFlags(one) || hasFlags(other))
+                                ? changed.stream().map(KeySet::toFlag)
+                                : changed.stream()))
                 .orElse(WHOLE_FILE);
+    }
+
+    /** Flags in flagd's format may also be in a YAML file that an agent writes for flagd. */
+    private static boolean hasFlags(Document content) {
+        return Objects.requireNonNull(content.keys()).keySet().stream()
+                .anyMatch(key -> key.startsWith("flags") && key.contains(".variants."));
     }
 
     /** Returns the keys that these edits name, whether or not they change them. */

@@ -1,7 +1,6 @@
 package dev.attune.config.promotion;
 
 import dev.attune.config.edit.DocumentStructure;
-import dev.attune.config.edit.JsonMembers;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.KeyOutline;
@@ -330,17 +329,25 @@ public final class KeyPromotion {
             String name = KeyPath.join(unit.path);
             if (targetKeys.containsKey(identify(unit.profile, name))
                     && !each.getValue().contains(name)) continue;
-            if (source.file().equals(FlagFileValidator.FILE)
-                    && unit.path.size() == 2
-                    && unit.path.getFirst().equals(FlagFile.SHARED_RULES)
-                    && !result.tree().has(FlagFile.SHARED_RULES))
-                result = JsonMembers.write(result, List.of(FlagFile.SHARED_RULES), "{}");
-            Optional<Document> next = copier.copy(result, unit.profile, unit.path, each.getValue());
+            Optional<Document> next = copyFlagOrRule(result, unit.path);
+            if (next.isEmpty()) next = copier.copy(result, unit.profile, unit.path, each.getValue());
             if (next.isEmpty()) continue;
             result = next.get();
             for (String key : each.getValue()) copied.add(identify(unit.profile, key));
         }
         return result;
+    }
+
+    private Optional<Document> copyFlagOrRule(Document into, List<String> path) {
+        FlagFile from = FlagFile.of(source).orElse(null);
+        if (from == null || path.size() != 2) return Optional.empty();
+        return FlagFile.of(into)
+                .map(file -> switch (path.getFirst()) {
+                    case FlagFile.FLAGS -> file.copy(path.getLast(), from);
+                    case FlagFile.SHARED_RULES -> file.copySharedRule(path.getLast(), from);
+                    default -> null;
+                })
+                .map(FlagFile::document);
     }
 
     private boolean equalsSource(Map<String, String> wanted, Set<String> changed) {

@@ -161,7 +161,7 @@ public final class FlagCommands {
         }
     }
 
-    @Command(description = "Remove a flag. If applications still use it, this needs --accept-warning flag-in-use.")
+    @Command(description = "Remove a flag. If applications still use it, add --accept-warning flag-in-use.")
     static final class RemoveFlag extends FlagWriteCommand {
         @Override
         FlagFile edit(FlagFile flags) {

@@ -32,6 +32,7 @@
     <module>server/autopilot</module>
     <module>server/node</module>
     <module>clients/java</module>
+    <module>clients/openfeature</module>
     <module>clients/cli</module>
     <module>clients/spring-boot-starter</module>
     <module>clients/spring-boot4-tests</module>
@@ -95,6 +96,7 @@
     <!-- The starter is compiled against the first and tested with both. -->
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot4.version>4.2.1</spring-boot4.version>
+    <openfeature.version>1.23.0</openfeature.version>
     <druid.version>1.2.28</druid.version>
     <dynamic-datasource.version>4.6.0</dynamic-datasource.version>
     <feign.version>13.6</feign.version>
@@ -155,6 +157,7 @@
       <dependency><groupId>dev.attune</groupId><artifactId>attune-health</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-tuning</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.attune</groupId><artifactId>attune-openfeature</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-access</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.attune</groupId><artifactId>attune-http</artifactId><version>${project.version}</version></dependency>
@@ -211,6 +214,7 @@
       <dependency><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId><version>4.0.7</version></dependency>
       <!-- The last version of the major line that SOFAJRaft is built against. -->
       <dependency><groupId>com.lmax</groupId><artifactId>disruptor</artifactId><version>3.4.4</version></dependency>
+      <dependency><groupId>dev.openfeature</groupId><artifactId>sdk</artifactId><version>${openfeature.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
 
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>

@@ -28,6 +28,11 @@
 
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-client</artifactId></dependency>
+    <dependency>
+      <!-- An application turns feature flags on by adding OpenFeature's SDK. -->
+      <groupId>dev.attune</groupId><artifactId>attune-openfeature</artifactId>
+      <exclusions><exclusion><groupId>dev.openfeature</groupId><artifactId>sdk</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId></dependency>
 
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-actuator-autoconfigure</artifactId><optional>true</optional></dependency>
@@ -39,6 +44,7 @@
     <!-- Named by annotations of the actuator's, which the compiler reads. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>dev.openfeature</groupId><artifactId>sdk</artifactId><optional>true</optional></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-jms</artifactId><optional>true</optional></dependency>
@@ -87,6 +93,8 @@
           <forkCount>2</forkCount>
           <classpathDependencyExcludes>
             <classpathDependencyExclude>org.springframework.boot:spring-boot-health</classpathDependencyExclude>
+            <!-- It would make every application a reader of flags. Their tests are in spring-work-tests. -->
+            <classpathDependencyExclude>dev.openfeature:sdk</classpathDependencyExclude>
           </classpathDependencyExcludes>
         </configuration>
       </plugin>

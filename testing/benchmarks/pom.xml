@@ -15,6 +15,7 @@
   <dependencies>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-model</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-client</artifactId></dependency>
+    <dependency><groupId>dev.attune</groupId><artifactId>attune-openfeature</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-harness</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-signals</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-health</artifactId></dependency>
@@ -40,6 +41,13 @@
         <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId></exclusion>
         <exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion>
         <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.openfeature.contrib.providers</groupId><artifactId>flagd</artifactId><version>0.15.0</version>
+      <!-- It reads its flags from a file here, and must not change the transport of the other clients. -->
+      <exclusions>
+        <exclusion><groupId>io.grpc</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
     <!-- What its server asks for and its description leaves to the user. -->

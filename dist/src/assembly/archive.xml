@@ -47,6 +47,16 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>${maven.multiModuleProjectDirectory}/clients/openfeature/target/.flattened-pom.xml</source>
+      <destName>repository/dev/attune/attune-openfeature/${project.version}/attune-openfeature-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/clients/openfeature/target/attune-openfeature-${project.version}.jar</source>
+      <destName>repository/dev/attune/attune-openfeature/${project.version}/attune-openfeature-${project.version}.jar</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${maven.multiModuleProjectDirectory}/clients/spring-boot-starter/target/.flattened-pom.xml</source>
       <destName>repository/dev/attune/attune-spring-boot-starter/${project.version}/attune-spring-boot-starter-${project.version}.pom</destName>
       <fileMode>0644</fileMode>

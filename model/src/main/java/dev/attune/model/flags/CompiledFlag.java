@@ -17,6 +17,7 @@ public final class CompiledFlag {
     private final Bucketing bucketing;
     // Null if all users get the default.
     private final @Nullable RuleNode rule;
+    private final int ruleDigest;
     private final FlagEvaluation byDefault;
 
     CompiledFlag(
@@ -41,6 +42,7 @@ public final class CompiledFlag {
             result = describe(Code.PARSE_ERROR, e);
         }
         this.rule = compiled;
+        this.ruleDigest = compiled == null ? 0 : compiler.digest(targeting);
         this.byDefault = result;
     }
 
@@ -61,6 +63,19 @@ public final class CompiledFlag {
     /** Returns the file's metadata, overridden by the flag's. */
     public Map<String, ?> metadata() {
         return metadata;
+    }
+
+    /** Returns a hash of what decides the flag's values, including the shared rules that it uses. It is the same in every process. */
+    public int digest() {
+        return Bucketing.hash(ruleDigest + " " + definition.get("defaultVariant") + " " + variants);
+    }
+
+    /** Returns whether both have the same definition, metadata and shared rules. */
+    public boolean isSameAs(CompiledFlag other) {
+        return definition.equals(other.definition)
+                && metadata.equals(other.metadata)
+                && problem().equals(other.problem())
+                && ruleDigest == other.ruleDigest;
     }
 
     /** Returns why the flag's rule or default variant is invalid. */
@@ -95,10 +110,6 @@ public final class CompiledFlag {
         } catch (RuleException e) {
             return describe(Code.GENERAL, e);
         }
-    }
-
-    boolean hasRule() {
-        return rule != null;
     }
 
     private FlagEvaluation describe(Code code, RuleException cause) {

@@ -3,11 +3,9 @@ package dev.attune.model.flags;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -89,33 +87,11 @@ public record CompiledFlags(
     public Set<String> findChanged(CompiledFlags other) {
         Set<String> names = new TreeSet<>(flags.keySet());
         names.addAll(other.flags.keySet());
-        Map<String, Boolean> changedRules = new HashMap<>();
         names.removeIf(name -> {
             CompiledFlag flag = flags.get(name);
             CompiledFlag former = other.flags.get(name);
-            return flag != null
-                    && former != null
-                    && flag.definition().equals(former.definition())
-                    && flag.metadata().equals(former.metadata())
-                    && flag.problem().equals(former.problem())
-                    && !(flag.hasRule() && usesChangedRule(flag.definition().get("targeting"), other, changedRules));
+            return flag != null && former != null && flag.isSameAs(former);
         });
         return names;
-    }
-
-    /** Reads a shared rule once, however many rules use it. */
-    private boolean usesChangedRule(@Nullable Object rule, CompiledFlags other, Map<String, Boolean> known) {
-        if (!asObject(rule).containsKey(RuleOperators.REFERENCE)) {
-            for (Object child : RuleValues.children(rule)) if (usesChangedRule(child, other, known)) return true;
-            return false;
-        }
-        String name = RuleValues.toText(asObject(rule).get(RuleOperators.REFERENCE));
-        Boolean changed = known.get(name);
-        if (changed == null) {
-            Object shared = evaluators.get(name);
-            changed = !Objects.equals(shared, other.evaluators.get(name)) || usesChangedRule(shared, other, known);
-            known.put(name, changed);
-        }
-        return changed;
     }
 }

@@ -26,6 +26,7 @@ final class RuleCompiler {
     private final Bucketing bucketing;
     private final Map<String, Compiled> shared = new HashMap<>();
     private final Map<String, FailedLink> failed = new HashMap<>();
+    private final Map<String, Integer> digests = new HashMap<>();
     private long bytes;
 
     /** A shared rule that cannot be used at this depth or below it. */
@@ -47,6 +48,23 @@ final class RuleCompiler {
     /** Throws a {@link RuleException} if the rule is invalid. */
     RuleNode compile(Object rule) {
         return compile(rule, 0).node;
+    }
+
+    /** Returns a hash of a valid rule and the shared rules in it. Reads a shared rule once, however many rules use it. */
+    int digest(@Nullable Object rule) {
+        Map<String, ?> operation = CompiledFlags.asObject(rule);
+        if (operation.containsKey(RuleOperators.REFERENCE)) {
+            String name = RuleValues.toText(operation.get(RuleOperators.REFERENCE));
+            Integer known = digests.get(name);
+            int digest = known == null ? digest(evaluators.get(name)) : known;
+            digests.put(name, digest);
+            return digest;
+        }
+        if (!RuleValues.isContainer(rule)) return Bucketing.hash((rule instanceof String ? "'" : "") + rule);
+        StringBuilder parts = new StringBuilder(
+                rule instanceof List<?> ? "" : operation.keySet().toString());
+        for (Object child : RuleValues.children(rule)) parts.append(',').append(digest(child));
+        return Bucketing.hash(parts.toString());
     }
 
     private Compiled compile(@Nullable Object rule, int depth) {

@@ -1,5 +1,6 @@
 package dev.attune.model.signal;
 
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -23,6 +24,15 @@ public final class RouteLabels {
             + "|/manage(ment)?/info";
 
     private static final Pattern PROBE = Pattern.compile(PROBES);
+
+    /** Spring reports these exceptions with the status 200 if the client has left. */
+    public static final Set<String> CLIENT_LEFT = Set.of(
+            "CancelledServerWebExchangeException",
+            "AbortedException",
+            "AsyncRequestNotUsableException",
+            "ClientAbortException",
+            "EofException",
+            "IOException");
 
     private RouteLabels() {}
 

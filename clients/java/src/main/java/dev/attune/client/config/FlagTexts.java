@@ -18,14 +18,25 @@ public record FlagTexts(
         String environment,
         String application,
         @Nullable String own,
-        @Nullable String shared) {
+        @Nullable String shared,
+        Source ownRelease,
+        Source sharedRelease) {
+
+    /** The release that a content comes from. Its number is 0 if there is no content. */
+    public record Source(String overlay, long number) {
+        private static Source of(@Nullable FileContent file) {
+            return file == null ? new Source("", 0) : new Source(file.cluster(), file.release());
+        }
+    }
 
     static FlagTexts of(InstanceSpec instance, ConfigSnapshot snapshot) {
         return new FlagTexts(
                 instance.environment(),
                 instance.application(),
                 read(snapshot.files().get(FlagSources.FILE)),
-                read(snapshot.files().get(FlagSources.SHARED_FILE)));
+                read(snapshot.files().get(FlagSources.SHARED_FILE)),
+                Source.of(snapshot.files().get(FlagSources.FILE)),
+                Source.of(snapshot.files().get(FlagSources.SHARED_FILE)));
     }
 
     private static @Nullable String read(@Nullable FileContent file) {

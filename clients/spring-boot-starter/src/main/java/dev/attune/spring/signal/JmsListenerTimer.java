@@ -1,5 +1,6 @@
 package dev.attune.spring.signal;
 
+import dev.attune.client.signal.FlagWork;
 import dev.attune.client.signal.Signals;
 import dev.attune.client.signal.Timer;
 import jakarta.jms.JMSException;
@@ -56,8 +57,9 @@ public final class JmsListenerTimer {
     private <E extends Exception> void time(Delivery<E> delivery) throws E {
         long begun = System.nanoTime();
         Timer outcome = failures;
-        try {
+        try (FlagWork work = FlagWork.begin()) {
             delivery.run();
+            work.succeed();
             outcome = successes;
         } finally {
             outcome.record(System.nanoTime() - begun, TimeUnit.NANOSECONDS);

@@ -3,6 +3,7 @@ package dev.attune.spring.signal;
 import static dev.attune.spring.adapter.support.FilterProxies.findMethod;
 import static dev.attune.spring.adapter.support.FilterProxies.invoke;
 
+import dev.attune.client.signal.FlagWork;
 import dev.attune.client.signal.SignalSource;
 import dev.attune.client.signal.Signals;
 import dev.attune.model.signal.Measurement;
@@ -16,7 +17,6 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -87,10 +87,11 @@ public final class RequestGauge implements SignalSource, BeanFactoryPostProcesso
         Method next = findMethod(loader, api + "FilterChain", "doFilter");
         Method isAsyncStarted = findMethod(loader, api + "ServletRequest", "isAsyncStarted");
         AsyncCompletion completion = new AsyncCompletion(api, loader);
-        BiFunction<Object, Object, Timing> timings = timer.forServlets(api, loader);
+        RequestTimer.ServletTimings timings = timer.forServlets(api, loader);
         return arguments -> {
             Runnable end = begin();
-            Timing timing = timings.apply(arguments[0], arguments[1]);
+            FlagWork work = FlagWork.begin();
+            Timing timing = timings.begin(arguments[0], arguments[1], work);
             boolean continues = false;
             try {
                 invoke(next, arguments[2], arguments[0], arguments[1]);
@@ -100,6 +101,7 @@ public final class RequestGauge implements SignalSource, BeanFactoryPostProcesso
                 timing.end(failure);
                 throw failure;
             } finally {
+                work.detach();
                 if (continues) completion.endLater(arguments[0], end, timing);
                 else end.run();
             }

@@ -3,13 +3,13 @@ package dev.attune.spring.signal;
 import static dev.attune.spring.adapter.support.FilterProxies.findMethod;
 import static org.springframework.util.ReflectionUtils.invokeMethod;
 
+import dev.attune.client.signal.FlagWork;
 import dev.attune.client.signal.Signals;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,18 +53,31 @@ final class RequestTimer {
         this.signals = signals;
     }
 
-    /** Returns the function that begins to time a servlet's request and response. */
-    BiFunction<Object, Object, Timing> forServlets(String api, @Nullable ClassLoader loader) {
+    /** Begins to time a servlet's request. Its end also ends the work, even if this timer reports nothing. */
+    interface ServletTimings {
+        Timing begin(Object request, Object response, FlagWork work);
+    }
+
+    ServletTimings forServlets(String api, @Nullable ClassLoader loader) {
         Method getMethod = findMethod(loader, api + "http.HttpServletRequest", "getMethod");
         Method getAttribute = findMethod(loader, api + "ServletRequest", "getAttribute");
         Method getStatus = findMethod(loader, api + "http.HttpServletResponse", "getStatus");
         Method isCommitted = findMethod(loader, api + "ServletResponse", "isCommitted");
-        return (request, response) -> begin(hasThrown -> new Exchange(
-                invokeMethod(getMethod, request),
-                invokeMethod(getAttribute, request, SERVLET_ROUTE),
-                hasThrown && Boolean.FALSE.equals(invokeMethod(isCommitted, response))
-                        ? Integer.valueOf(SERVER_ERROR)
-                        : invokeMethod(getStatus, response)));
+        return (request, response, work) -> {
+            Function<Boolean, Exchange> reader = hasThrown -> new Exchange(
+                    invokeMethod(getMethod, request),
+                    invokeMethod(getAttribute, request, SERVLET_ROUTE),
+                    hasThrown && Boolean.FALSE.equals(invokeMethod(isCommitted, response))
+                            ? Integer.valueOf(SERVER_ERROR)
+                            : invokeMethod(getStatus, response));
+            Timing timing = begin(reader);
+            return failure -> {
+                timing.end(failure);
+                if (work.hasVariants())
+                    countSafely(() -> work.end(
+                            RequestFailures.isFailure(String.valueOf(reader.apply(failure != null).status), failure)));
+            };
+        };
     }
 
     /**
@@ -111,12 +124,16 @@ final class RequestTimer {
         AtomicBoolean ended = new AtomicBoolean();
         return failure -> {
             if (ended.getAndSet(true)) return;
-            try {
-                record(to, reader.apply(failure != null), failure, System.nanoTime() - begun);
-            } catch (RuntimeException e) {
-                LOG.log(System.Logger.Level.DEBUG, "a request was not counted", e);
-            }
+            countSafely(() -> record(to, reader.apply(failure != null), failure, System.nanoTime() - begun));
         };
+    }
+
+    private static void countSafely(Runnable count) {
+        try {
+            count.run();
+        } catch (RuntimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "a request was not counted", e);
+        }
     }
 
     private static void record(Signals to, Exchange exchange, @Nullable Throwable failure, long nanos) {

@@ -24,15 +24,6 @@ public record Convention(
     private static final List<String> METHOD_LABELS = List.of("method", "http_request_method", "http_method");
     private static final Set<String> NO_EXCEPTION = Set.of("", "none", "None");
 
-    /** Spring reports these with the status 200 if the client has left. */
-    private static final Set<String> CLIENT_LEFT = Set.of(
-            "CancelledServerWebExchangeException",
-            "AbortedException",
-            "AsyncRequestNotUsableException",
-            "ClientAbortException",
-            "EofException",
-            "IOException");
-
     /** What Micrometer, OpenTelemetry and the Prometheus clients report if no handler matched, and Attune's clients beyond a limit. */
     private static final Set<String> NO_ROUTE = Set.of(
             "",
@@ -57,7 +48,7 @@ public record Convention(
         WorkOutcome outcome = status.isEmpty() ? WorkOutcome.DONE : WorkOutcome.ofHttpStatus(status);
         String exception = labels.getOrDefault(EXCEPTION_LABEL, "");
         if (outcome != WorkOutcome.DONE || NO_EXCEPTION.contains(exception)) return outcome;
-        return CLIENT_LEFT.contains(exception) ? WorkOutcome.ABANDONED : WorkOutcome.FAILED;
+        return RouteLabels.CLIENT_LEFT.contains(exception) ? WorkOutcome.ABANDONED : WorkOutcome.FAILED;
     }
 
     /** Returns the operation of the requests in a series, such as {@code GET /orders}. */

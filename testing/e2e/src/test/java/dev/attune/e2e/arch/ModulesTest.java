@@ -114,7 +114,8 @@ class ModulesTest {
             entry("console", Set.of("model", "http")),
             entry("facades", Set.of("model", "store", "config", "api", "access", "http", "services")),
             entry("simulator", Set.of("model", "store", "consensus", "consensus.paxos", "config", "rollout", "client")),
-            entry("spring", Set.of("model", "client")),
+            entry("openfeature", Set.of("model", "client")),
+            entry("spring", Set.of("model", "client", "openfeature")),
             entry("cli", Set.of("model", "api", "client", "config")));
 
     /** The longest prefix first. */
@@ -142,6 +143,7 @@ class ModulesTest {
             "console",
             "facades",
             "simulator",
+            "openfeature",
             "spring",
             "harness",
             "cli");

@@ -16,6 +16,7 @@ final class ShopProject {
             "attune", ".",
             "attune-model", "model",
             "attune-client", "clients/java",
+            "attune-openfeature", "clients/openfeature",
             "attune-spring-boot-starter", "clients/spring-boot-starter",
             "attune-testkit", "testing/testkit");
     private static final String BOOT_TEST = "<dependency><groupId>org.springframework.boot</groupId>"

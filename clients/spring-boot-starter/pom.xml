@@ -93,7 +93,7 @@
           <forkCount>2</forkCount>
           <classpathDependencyExcludes>
             <classpathDependencyExclude>org.springframework.boot:spring-boot-health</classpathDependencyExclude>
-            <!-- It would make every application a reader of flags. Their tests are in spring-work-tests. -->
+            <!-- It would make every application a reader of flags. FlagProviderIT tests them. -->
             <classpathDependencyExclude>dev.openfeature:sdk</classpathDependencyExclude>
           </classpathDependencyExcludes>
         </configuration>

@@ -67,9 +67,7 @@ final class ServedFlags {
                             new FlagVersion(flag.name(), origin, source.overlay(), source.number(), flag.digest()),
                             converted.computeIfAbsent(flag.metadata(), ServedFlags::convert),
                             hasMasks && isMasked(flag, file)
-                                    ? "Flag " + flag.name()
-                                            + " has a secret that the token may not read. It needs the grant " + address
-                                            + ":read-secrets."
+                                    ? MaskedSecrets.describe("Flag " + flag.name(), address) + "."
                                     : null,
                             former == null ? new CopyOnWriteArrayList<>() : former.types()));
         }

@@ -8,6 +8,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Digests;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.testkit.internal.ServerRuntime;
 import java.util.ArrayList;
@@ -81,6 +82,15 @@ public final class TestConfig implements AutoCloseable {
         release(texts);
     }
 
+    /**
+     * Gives a feature flag one value for all users, for an {@code AttuneProvider} of {@link #config}.
+     *
+     * @param value a boolean, string, number or map
+     */
+    public synchronized void setFlag(String flag, Object value) {
+        release(Map.of(FlagSources.FILE, runtime.setFlag(text(FlagSources.FILE), flag, value)));
+    }
+
     /** Removes a key, if it exists. */
     public synchronized void remove(String key) {
         Map<String, Bytes> texts = new TreeMap<>();
@@ -97,7 +107,8 @@ public final class TestConfig implements AutoCloseable {
     /** Returns the file that defines a key, or the file to add the key to. */
     private String holder(String key) {
         for (FileContent each : files.values()) if (has(each, key)) return each.file();
-        for (FileContent each : files.values()) if (each.keys() != null) return each.file();
+        for (FileContent each : files.values())
+            if (each.keys() != null && !each.file().equals(FlagSources.FILE)) return each.file();
         return VALUES;
     }
 

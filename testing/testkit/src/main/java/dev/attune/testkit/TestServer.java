@@ -6,6 +6,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.testkit.internal.ServerRuntime;
 import java.io.IOException;
@@ -107,6 +108,31 @@ public final class TestServer implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted while waiting for " + at, e);
+        }
+    }
+
+    /**
+     * Gives a feature flag in the application's {@code flags.json} one value for all users, and waits as {@link #putAndAwait} does.
+     *
+     * @param value a boolean, string, number or map
+     */
+    public synchronized void setFlag(String environment, String application, String flag, Object value) {
+        Bytes before =
+                readIfPresent(new Coordinate(environment, application, Coordinate.DEFAULT_CLUSTER, FlagSources.FILE));
+        putAndAwait(
+                environment,
+                application,
+                FlagSources.FILE,
+                ServerClassLoader.RUNTIME.setFlag(before, flag, value).toUtf8());
+    }
+
+    private Bytes readIfPresent(Coordinate file) {
+        try {
+            return client.files().read(file).join().release().text();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof AttuneException cause && cause.code() == ErrorCode.NOT_FOUND)
+                return Bytes.EMPTY;
+            throw e;
         }
     }
 

@@ -7,11 +7,18 @@ import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
 
 import com.rabbitmq.client.Channel;
+import dev.attune.client.signal.FlagCounter;
+import dev.attune.client.signal.FlagWork;
 import dev.attune.client.signal.Signals;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Work;
 import dev.attune.health.work.WorkKind;
+import dev.attune.model.flags.FlagOrigin;
+import dev.attune.model.flags.FlagReport;
+import dev.attune.model.flags.FlagVersion;
+import dev.attune.model.flags.UserSample.Tally;
 import dev.attune.model.signal.Measurement;
+import dev.attune.spring.flags.ObservedWork;
 import dev.attune.spring.signal.JmsListenerTimer;
 import dev.attune.spring.signal.SignalMeterRegistry;
 import graphql.ExecutionInput;
@@ -91,11 +98,13 @@ final class LibraryTimersTest {
     private final ObservationRegistry observations = ObservationRegistry.create();
     private final GenericApplicationContext context = new GenericApplicationContext();
     private final List<Measurement> sent = new ArrayList<>();
+    private final FlagCounter flags = new FlagCounter();
     private final AtomicBoolean jobFails = new AtomicBoolean();
 
     @BeforeEach
     void start() {
         observations.observationConfig().observationHandler(new DefaultMeterObservationHandler(meters));
+        observations.observationConfig().observationHandler(new ObservedWork());
         context.registerBean(MeterRegistry.class, () -> meters);
         context.registerBean(ObservationRegistry.class, () -> observations);
         context.refresh();
@@ -106,7 +115,13 @@ final class LibraryTimersTest {
         context.close();
     }
 
-    private static String handle(String input) {
+    private void evaluateFlag() {
+        FlagWork work = ObservedWork.findCurrent(observations);
+        if (work != null) work.addVariant(flags, new FlagVersion("f", FlagOrigin.OWN, "default", 1, 1), "on", 7);
+    }
+
+    private String handle(String input) {
+        evaluateFlag();
         if (input.equals(BAD)) throw new IllegalStateException("no such account");
         return input;
     }
@@ -127,6 +142,20 @@ final class LibraryTimersTest {
                 .extracting(Work::done, Work::failed, Work::all)
                 .containsExactly(2.0, 1.0, 3.0);
         assertThat(all.select(kind).total().seconds()).isPositive();
+    }
+
+    /** The variant that {@link #handle} evaluates must get the outcomes that the server reads from the timers. */
+    private void assertVariantWork() {
+        List<Tally> tallies = new ArrayList<>();
+        await().untilAsserted(() -> {
+            flags.collect(each ->
+                    tallies.addAll(((FlagReport.Work) FlagReport.read(each).orElseThrow())
+                            .users()
+                            .values()));
+            assertThat(tallies.stream().reduce(Tally.NONE, Tally::plus))
+                    .extracting(Tally::work, Tally::failures)
+                    .containsExactly(3.0, 1.0);
+        });
     }
 
     @ParameterizedTest
@@ -161,6 +190,7 @@ final class LibraryTimersTest {
         container.start();
         try {
             assertWork(WorkKind.MESSAGES, "the listener invoices");
+            if (isObserved) assertVariantWork();
         } finally {
             container.stop();
         }
@@ -198,6 +228,7 @@ final class LibraryTimersTest {
         assertThatThrownBy(() -> container.deliver(BAD)).hasRootCauseInstanceOf(IllegalStateException.class);
 
         assertWork(WorkKind.MESSAGES, operation);
+        if (isObserved) assertVariantWork();
     }
 
     @Test
@@ -225,6 +256,7 @@ final class LibraryTimersTest {
             signals.tick(0);
 
             assertWork(WorkKind.MESSAGES, "the destination invoices");
+            assertVariantWork();
         } finally {
             container.destroy();
             broker.destroy();
@@ -247,6 +279,7 @@ final class LibraryTimersTest {
         assertThatThrownBy(task::run).isInstanceOf(IllegalStateException.class);
 
         assertWork(WorkKind.RUNS, "the job LibraryTimersTest.sendReports");
+        assertVariantWork();
     }
 
     @Test
@@ -254,7 +287,7 @@ final class LibraryTimersTest {
         GraphQL graphQl = GraphQlSource.schemaResourceBuilder()
                 .schemaResources(new ByteArrayResource(
                         "type Query { echo(text: String): String }".getBytes(StandardCharsets.UTF_8)))
-                .configureRuntimeWiring(LibraryTimersTest::wireEcho)
+                .configureRuntimeWiring(this::wireEcho)
                 .instrumentation(List.of(new GraphQlObservationInstrumentation(observations)))
                 .build()
                 .graphQl();
@@ -263,9 +296,10 @@ final class LibraryTimersTest {
             graphQl.execute(ExecutionInput.newExecutionInput("{ echo(text: \"" + each + "\") }"));
 
         assertWork(WorkKind.QUERIES, "the type query");
+        assertVariantWork();
     }
 
-    private static void wireEcho(RuntimeWiring.Builder wiring) {
+    private void wireEcho(RuntimeWiring.Builder wiring) {
         wiring.type("Query", type -> type.dataFetcher("echo", field -> handle(field.getArgumentOrDefault("text", ""))));
     }
 
@@ -299,6 +333,7 @@ final class LibraryTimersTest {
         ServerServiceDefinition service = ServerServiceDefinition.builder("shop.Billing")
                 .addMethod(charge, ServerCalls.asyncUnaryCall((input, response) -> {
                     if (input.equals(BAD) && !throwsException) {
+                        evaluateFlag();
                         response.onError(Status.INTERNAL.asException());
                         return;
                     }
@@ -326,6 +361,7 @@ final class LibraryTimersTest {
                     .isInstanceOf(StatusRuntimeException.class);
 
             assertWork(WorkKind.CALLS, "the method shop.Billing/Charge");
+            if (isObserved) assertVariantWork();
             await().untilAsserted(() -> assertThat(
                             readWork().select(WorkKind.OUTGOING).get("the method shop.Billing/Charge"))
                     .extracting(Work::done, Work::failed, Work::all)

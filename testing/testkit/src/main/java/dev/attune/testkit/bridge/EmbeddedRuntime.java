@@ -1,8 +1,11 @@
 package dev.attune.testkit.bridge;
 
 import dev.attune.config.edit.KeyEdits;
+import dev.attune.config.flags.FlagFile;
 import dev.attune.config.format.Document;
+import dev.attune.http.Json;
 import dev.attune.model.Bytes;
+import dev.attune.services.memory.NodeLimits;
 import dev.attune.testkit.internal.ServerRuntime;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,5 +41,16 @@ public final class EmbeddedRuntime implements ServerRuntime {
     @Override
     public Bytes removeKey(String file, Bytes text, String key) {
         return KeyEdits.remove(file, text, key);
+    }
+
+    @Override
+    public Bytes setFlag(Bytes text, String flag, Object value) {
+        String variant = value instanceof Boolean on ? (on ? "on" : "off") : "test";
+        Map<String, ?> definition =
+                Map.of("state", "ENABLED", "variants", Map.of(variant, value), "defaultVariant", variant);
+        return FlagFile.parse(text, NodeLimits.parsing())
+                .replace(flag, Json.write(definition).toUtf8())
+                .document()
+                .bytes();
     }
 }

@@ -27,6 +27,9 @@ public interface ServerRuntime {
     /** Returns the content of a file without a key. */
     Bytes removeKey(String file, Bytes text, String key);
 
+    /** Returns the content of a flag file, which may be empty, in which a flag has one value for all users. */
+    Bytes setFlag(Bytes text, String flag, Object value);
+
     /** A running node. */
     interface Node extends Closeable {
         /** Returns the address for clients, as {@code host:port}. */

@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
  */
 public final class TextFile {
     private static final char MARK = '\ufeff';
-    private static final String SAVE = "save the file as UTF-8";
+    private static final String SAVE = "save the file as UTF-8, as iconv -f ENCODING -t UTF-8 FILE does";
 
     private final String text;
     private final Charset charset;

@@ -55,7 +55,9 @@ final class TextFileTest {
     void otherEncodings_areRefusedWithPlaceAndWayOut() {
         Bytes latin = bytes("a=1\r\ngreeting=Grüße", StandardCharsets.ISO_8859_1);
         UnreadableTextException refused = catchThrowableOfType(UnreadableTextException.class, () -> TextFile.of(latin));
-        assertThat(refused).hasMessage("line 2, column 12: not UTF-8 (expected: save the file as UTF-8)");
+        assertThat(refused)
+                .hasMessage(
+                        "line 2, column 12: not UTF-8 (expected: save the file as UTF-8, as iconv -f ENCODING -t UTF-8 FILE does)");
         assertThat(List.of(refused.line(), refused.column())).containsExactly(2, 12);
 
         for (Charset each : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE))

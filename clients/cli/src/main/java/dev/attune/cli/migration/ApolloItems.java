@@ -2,12 +2,11 @@ package dev.attune.cli.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.cli.output.CliJson;
-import dev.attune.cli.source.KeyValueTarget;
+import dev.attune.config.edit.PropertiesEditor;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +66,7 @@ final class ApolloItems {
             if (!comment.isBlank()) comment(text, comment);
             else if (key.isEmpty()) text.append('\n');
             if (!key.isEmpty())
-                text.append(KeyValueTarget.write(Map.of(key, each.path("value").asText("")), "a.properties"));
+                text.append(PropertiesEditor.formatLine(key, each.path("value").asText("")));
         }
         return text.toString();
     }

@@ -1,9 +1,9 @@
 package dev.attune.cli.process;
 
-import dev.attune.cli.source.KeyValueSource;
 import dev.attune.client.config.ConfigSnapshot;
 import dev.attune.config.format.DataFiles;
 import dev.attune.config.format.Documents;
+import dev.attune.config.format.Dotenv;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.FileContent;
@@ -12,7 +12,6 @@ import dev.attune.model.config.MergedKeys;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -66,16 +65,14 @@ public record VariableSources(
 
     /** A variant such as {@code .env.example} counts only if it is named. */
     private static boolean isDotenv(String name, boolean named) {
-        return name.toLowerCase(Locale.ROOT).endsWith(".env") || (named && ("/" + name).contains("/.env."));
+        return Dotenv.isDotenv(name) || (named && ("/" + name).contains("/.env."));
     }
 
     /** Returns the variables of a {@code .env} file; empty if it is not valid. */
     public static Optional<Map<String, String>> parseDotenv(Bytes content) {
         try {
-            String text = Documents.decode(content);
-            return text.indexOf('\0') < 0 ? Optional.of(KeyValueSource.DOTENV.read(text)) : Optional.empty();
-        } catch (IllegalArgumentException | InvalidDocumentException e) {
-            // The parser's message may quote a secret.
+            return Optional.of(Dotenv.parse(Documents.decode(content)));
+        } catch (InvalidDocumentException e) {
             return Optional.empty();
         }
     }

@@ -1,83 +1,44 @@
 package dev.attune.cli.source;
 
 import dev.attune.config.format.Document;
-import dev.attune.config.format.InvalidDocumentException;
+import dev.attune.config.format.Documents;
+import dev.attune.config.format.Dotenv;
+import dev.attune.config.format.Format;
 import dev.attune.config.format.Part;
 import dev.attune.model.Bytes;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 
-/** The formats that keys can be read from. */
+/** The formats that keys can be imported from. */
 public enum KeyValueSource {
-    /** Lines {@code NAME=value}, with {@code export} before them, comments and quotes as shells have them. */
     DOTENV,
-    /** Java properties. */
     PROPERTIES,
-    /** YAML; nested keys are joined by dots, list elements by {@code [n]}. */
     YAML,
-    /** JSON, flattened as YAML is. */
-    JSON;
+    JSON,
+    TOML,
+    XML;
 
-    /** Returns the format that a file name indicates. */
-    public static KeyValueSource ofName(String fileName) {
-        String name = fileName.toLowerCase(Locale.ROOT);
-        if (name.endsWith(".yaml") || name.endsWith(".yml")) return YAML;
-        if (name.endsWith(".json")) return JSON;
-        if (name.endsWith(".env") || name.startsWith(".env")) return DOTENV;
-        return PROPERTIES;
+    /** Returns the format that the last name of a path indicates. As for a stored file, no suffix means properties. */
+    public static KeyValueSource ofName(String path) {
+        String name = path.replaceFirst("(?s).*[/\\\\]", "").toLowerCase(Locale.ROOT);
+        Format format = Format.of(name);
+        if (format.hasKeys()) return valueOf(format.name());
+        if (Dotenv.isDotenv(name) || name.startsWith(".env")) return DOTENV;
+        throw new IllegalArgumentException(
+                path + ": unknown suffix (expected: --format dotenv, properties, yaml, json, toml or xml)");
     }
 
-    /**
-     * Returns the keys in {@code text}, in order.
-     *
-     * @throws IllegalArgumentException if the text is invalid, or has a profile-specific document, which flat keys
-     *     cannot express
-     */
-    public Map<String, String> read(String text) {
-        if (this == DOTENV) return Dotenv.parse(text);
-        Document document = document(text, false);
-        for (Part each : document.documents())
-            if (!each.isForAll())
-                throw new IllegalArgumentException("a document that is for certain profiles (expected: keys for all;"
-                        + " a file of the same format takes the text as it is)");
-        Map<String, String> keys = document.keys();
-        return keys == null ? Map.of() : keys;
-    }
-
-    /** Like {@link #read}, for keys that become a file whose placeholders are resolved. */
-    public Map<String, String> readForImport(String text) {
-        return this == DOTENV ? Dotenv.parse(text, true) : read(text);
-    }
-
-    /** Validates the text like {@link #read}, but accepts profile-specific documents. */
-    public void check(String text) {
-        if (this == DOTENV) Dotenv.parse(text);
-        else document(text, true);
-    }
-
-    private Document document(String text, boolean whole) {
-        try {
-            Document document = Document.read("source." + name().toLowerCase(Locale.ROOT), Bytes.utf8(text));
-            if (this != PROPERTIES
-                    && !(this == YAML && !whole
-                            ? document.tree().isObject()
-                            : document.tree().isContainerNode()))
-                throw new IllegalArgumentException("a list or value without a key (expected: keys and values)");
-            return document;
-        } catch (InvalidDocumentException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
-    }
-
-    /** Returns the variables whose names start with {@code prefix}, without the prefix and sorted by name. */
-    public static Map<String, String> environment(Map<String, String> environment, String prefix) {
-        var keys = new TreeMap<String, String>();
-        environment.forEach((name, value) -> {
-            if (name.startsWith(prefix) && name.length() > prefix.length()) {
-                keys.put(name.substring(prefix.length()), value);
-            }
-        });
-        return keys;
+    /** Returns the content of a file with the keys that start with {@code prefix}, which is removed from their names. */
+    public Bytes convert(Bytes source, String prefix, String fileName) {
+        var target = new KeyValueTarget(fileName, prefix);
+        if (this == DOTENV) return target.writeVariables(Dotenv.parseForImport(Documents.decode(source)));
+        Document document = Document.read("source." + name(), source);
+        if (this != XML && !document.tree().isContainerNode())
+            throw new IllegalArgumentException("a value without a key (expected: keys and values)");
+        // Bytes of the same format stay as they are, with their comments.
+        if (prefix.isEmpty() && document.format() == Format.of(fileName)) return source;
+        if (!document.documents().stream().allMatch(Part::isForAll))
+            throw new IllegalArgumentException("a document that is for certain profiles (expected: keys for all;"
+                    + " a file of the same format takes the text as it is)");
+        return target.write(document);
     }
 }

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.api.apply.DesiredSettings;
 import dev.attune.cli.output.CliJson;
-import dev.attune.cli.source.KeyValueSource;
+import dev.attune.config.format.Documents;
+import dev.attune.model.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -137,7 +138,6 @@ final class ApolloExportTest {
         String wanted = new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
         String name = new String(key.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
         assertThat(text).isNotNull();
-        assertThat(KeyValueSource.PROPERTIES.read(new String(text, StandardCharsets.UTF_8)))
-                .isEqualTo(Map.of(name, wanted));
+        assertThat(Documents.keys("a.properties", Bytes.wrap(text))).isEqualTo(Map.of(name, wanted));
     }
 }

@@ -2,7 +2,7 @@ package dev.attune.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.cli.source.KeyValueSource;
+import dev.attune.config.format.Dotenv;
 import java.util.Map;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -24,7 +24,6 @@ final class DotenvLineTest {
     void anyValue_isReadBackByOurOwnImport(
             @ForAll @StringLength(max = 12) @Chars({'a', ' ', '\'', '"', '\\', '$', '`', '#', '\n', '=', 'ü'})
                     String value) {
-        assertThat(KeyValueSource.DOTENV.read(DotenvLine.of("A", value) + "B=1\n"))
-                .isEqualTo(Map.of("A", value, "B", "1"));
+        assertThat(Dotenv.parse(DotenvLine.of("A", value) + "B=1\n")).isEqualTo(Map.of("A", value, "B", "1"));
     }
 }

@@ -3,187 +3,117 @@ package dev.attune.cli.source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.attune.config.format.Documents;
+import dev.attune.model.Bytes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
 final class KeyValueSourceTest {
-    @Test
-    void yamlList_isImportedOnlyAsAWholeFile() {
-        KeyValueSource.YAML.check("- a");
-        assertThatThrownBy(() -> KeyValueSource.YAML.read("- a")).hasMessageContaining("without a key");
+    private static final List<String> TARGETS = List.of("a.properties", "a.yaml", "a.json", "a.toml");
+    private static final String TYPED = """
+            {"db":{"port":5432,"tls":false,"version":1.10,"id":"0123","word":"true","big":12345678901234567890},\
+            "hosts":["a",{"b":[1,2]}],"none":[],"levels":{"com.example":"no"}}""";
+
+    private static Bytes convert(String source, String text, String prefix, String target) {
+        return KeyValueSource.ofName(source).convert(Bytes.utf8(text), prefix, target);
+    }
+
+    private static String toJson(String source, String text, String prefix) {
+        return convert(source, text, prefix, "a.json").toUtf8().replaceAll("\\s", "");
     }
 
     @Test
-    void importedDotenv_keepsQuotedPlaceholdersLiteral() {
-        assertThat(KeyValueSource.DOTENV
-                        .readForImport("A='p${X}$s'\nB=\"\\${X} ${X}\"\nC=${X}")
-                        .values())
-                .containsExactly("p$${X}$s", "$${X} ${X}", "${X}");
+    void mapsListsAndTypes_surviveAnotherFormat() {
+        assertThat(toJson("a.yaml", convert("a.json", TYPED, "", "a.yaml").toUtf8(), ""))
+                .isEqualTo(TYPED);
+        assertThat(toJson("a.toml", convert("a.json", TYPED, "", "a.toml").toUtf8(), ""))
+                .isEqualTo(TYPED);
+        assertThat(toJson("a.toml", "a = 10.0", "")).isEqualTo("{\"a\":10.0}");
+        assertThat(toJson("a.yaml", "a: {}\nb:\nc: {404: 1}\n", ""))
+                .isEqualTo("{\"a\":{},\"b\":null,\"c\":{\"404\":1}}");
     }
 
     @Test
-    void dotenv_readsQuotesCommentsAndExports() {
-        String text =
-                "# made by hand\nexport A=1\nB = two words # why\nC='as $is # here'\nD=\"line\\none\\t\\\"q\\\"\" # x\nE=\n"
-                        + "F=\"first\nsecond\"\r\nG=a#b";
-
-        assertThat(KeyValueSource.DOTENV.read(text))
-                .containsExactly(
-                        Map.entry("A", "1"),
-                        Map.entry("B", "two words"),
-                        Map.entry("C", "as $is # here"),
-                        Map.entry("D", "line\none\t\"q\""),
-                        Map.entry("E", ""),
-                        Map.entry("F", "first\nsecond"),
-                        Map.entry("G", "a#b"));
+    void prefix_selectsPartOfATree() {
+        assertThat(toJson("a.json", TYPED, "hosts[1].")).isEqualTo("{\"b\":[1,2]}");
+        assertThat(toJson("a.yaml", "app: {a: [1]}\napp.b: true\nc: 1\n", "app."))
+                .isEqualTo("{\"a\":[1],\"b\":true}");
+        assertThat(toJson("a.env", "APP_A=1\nAPP_=2\nB=3\n", "APP_")).isEqualTo("{\"A\":\"1\"}");
+        assertThatThrownBy(() -> toJson("a.json", TYPED, "x")).hasMessageContaining("no keys start with 'x'");
     }
 
     @Test
-    void dotenvLineWithoutEquals_isRefusedByItsNumber() {
-        assertThatThrownBy(() -> KeyValueSource.DOTENV.read("A=1\nnonsense\nB=2"))
-                .hasMessage(".env line 2: no '=' (expected: NAME=value)");
-        assertThatThrownBy(() -> KeyValueSource.DOTENV.read("A='open"))
-                .hasMessageContaining("a quote that does not end");
+    void keysWithoutTypes_areNestedIfNoneIsLost() {
+        assertThat(toJson("a.properties", "z.l[0]=1\nz.l[1]=x\na=", ""))
+                .isEqualTo("{\"z\":{\"l\":[\"1\",\"x\"]},\"a\":\"\"}");
+        assertThat(toJson("a.properties", "a.b=1\na=2", "")).isEqualTo("{\"a.b\":\"1\",\"a\":\"2\"}");
+        assertThat(toJson("a.xml", "<r><h>a</h><h>b</h><p k='x'/></r>", ""))
+                .contains("\"h\":[\"a\",\"b\"]", "\"p@k\":\"x\"");
     }
 
     @Test
-    void properties_keepTheirOrder() {
-        assertThat(KeyValueSource.PROPERTIES
-                        .read("z=1\na = 2\n# c\nm\\ k:\\\n  3")
-                        .keySet())
-                .containsExactly("z", "a", "m k");
-    }
-
-    @Test
-    void yaml_isFlattenedInOrder() {
-        String text =
-                "server:\n  port: 8080\n  hosts: [a, b]\nempty: []\nnothing:\nflag: NO\nversion: 1.10\ntext: \"0123\"\n";
-
-        assertThat(KeyValueSource.YAML.read(text))
-                .containsExactly(
-                        Map.entry("server.port", "8080"),
-                        Map.entry("server.hosts[0]", "a"),
-                        Map.entry("server.hosts[1]", "b"),
-                        Map.entry("empty", ""),
-                        Map.entry("nothing", ""),
-                        Map.entry("flag", "NO"),
-                        Map.entry("version", "1.10"),
-                        Map.entry("text", "0123"));
-    }
-
-    @Test
-    void yamlThatIsNoMap_isRefused() {
-        assertThatThrownBy(() -> KeyValueSource.YAML.read("- a\n- b"))
-                .hasMessageContaining("expected: keys and values");
-        assertThatThrownBy(() -> KeyValueSource.YAML.read("a: [")).hasMessageStartingWith("line 1, column 5: ");
+    void whatTheTargetCannotHold_isRefused() {
+        assertThatThrownBy(() -> convert("a.json", "[1]", "", "a.toml")).hasMessageContaining("a.toml");
+        assertThatThrownBy(() -> convert("a.json", "5", "", "a.yaml")).hasMessageContaining("without a key");
+        for (String target : List.of("notes.txt", "a.xml", ".env"))
+            assertThatThrownBy(() -> convert("a.env", "A=1", "", target)).hasMessageContaining("attune put");
     }
 
     @Test
     void severalDocuments_areReadTogetherUnlessSomeAreForCertainProfiles() {
-        assertThat(KeyValueSource.YAML.read("a: 1\nb: 1\n---\na: 2\n"))
-                .containsOnly(Map.entry("a", "2"), Map.entry("b", "1"));
+        assertThat(toJson("a.yaml", "a: 1\nb: 1\n---\na: 2\n", "")).isEqualTo("{\"a\":2,\"b\":1}");
         String profiled = "a=1\n#---\nspring.config.activate.on-profile=prod\na=2\n";
-        assertThatThrownBy(() -> KeyValueSource.PROPERTIES.read(profiled)).hasMessageContaining("certain profiles");
-        KeyValueSource.PROPERTIES.check(profiled);
+        assertThatThrownBy(() -> toJson("a.properties", profiled, "")).hasMessageContaining("certain profiles");
+        assertThat(convert("a.properties", profiled, "", "b.properties").toUtf8())
+                .isEqualTo(profiled);
     }
 
     @Test
-    void dotenvTextBehindAQuote_belongsToTheValueAsInAShell() {
-        String text = "A=\"it\"s\r\nB=\"/opt\"/bin # why\rC='it'\\''s'\nD='a'\"b c\"\nexport\tE=\"x\"#y\nF=it's\n";
-
-        assertThat(KeyValueSource.DOTENV.read(text))
-                .containsExactly(
-                        Map.entry("A", "its"),
-                        Map.entry("B", "/opt/bin"),
-                        Map.entry("C", "it's"),
-                        Map.entry("D", "ab c"),
-                        Map.entry("E", "x#y"),
-                        Map.entry("F", "it's"));
-        assertThatThrownBy(() -> KeyValueSource.DOTENV.read("A=1\nB=\"a\" b\n"))
-                .hasMessage(".env line 2: more text behind a quoted value (expected: all of it in the quotes)");
+    void format_followsTheName() {
+        assertThat(List.of("a/.env.local", "prod.env", "a.YML", "a.json", "a.toml", "a.xml", "a.b\\plain"))
+                .extracting(name -> KeyValueSource.ofName(name).name())
+                .containsExactly("DOTENV", "DOTENV", "YAML", "JSON", "TOML", "XML", "PROPERTIES");
+        assertThatThrownBy(() -> KeyValueSource.ofName("a.ini")).hasMessageContaining("--format");
     }
 
-    @Property(tries = 500, seed = "4711")
-    void dotenvOfAnyCharacters_isReadOrRefused(@ForAll("lines") String text) {
-        try {
-            assertThat(KeyValueSource.DOTENV.read(text)).doesNotContainKey("");
-        } catch (IllegalArgumentException refused) {
-            assertThat(refused).hasMessageStartingWith(".env line ");
+    @Property(tries = 300, seed = "4711")
+    void keys_readBackTheSameFromEveryFormat(@ForAll("keys") Map<String, String> keys) {
+        String properties =
+                new KeyValueTarget("a.properties", "").writeVariables(keys).toUtf8();
+        for (String target : TARGETS) {
+            assertThat(Documents.keys(target, new KeyValueTarget(target, "").writeVariables(keys)))
+                    .as(target)
+                    .isEqualTo(keys);
+            assertThat(Documents.keys(target, convert("a.properties", properties, "", target)))
+                    .as(target)
+                    .isEqualTo(keys);
         }
     }
 
-    @net.jqwik.api.Provide
-    net.jqwik.api.Arbitrary<String> lines() {
-        return net.jqwik.api.Arbitraries.strings()
-                .withChars("AB=='\"\\ #\n\r\t$é")
-                .ofMaxLength(30);
-    }
-
     @Test
-    void environment_isCutToThePrefix() {
-        var environment = Map.of("ORDERS_A", "1", "ORDERS_B", "2", "PATH", "/bin", "ORDERS_", "x");
-
-        assertThat(KeyValueSource.environment(environment, "ORDERS_"))
-                .containsExactly(Map.entry("A", "1"), Map.entry("B", "2"));
+    void namesThatYamlReadsAsOtherTypes_stayText() {
+        for (String name : List.of("404", "on", "null", "~", "<<", "1.5", ".inf", "2026-01-01", "-", "=")) {
+            Bytes written = new KeyValueTarget("a.yaml", "").writeVariables(Map.of(name, "x"));
+            assertThat(Documents.keys("a.yaml", written)).isEqualTo(Map.of(name, "x"));
+        }
     }
 
-    @Test
-    void kind_followsTheName() {
-        assertThat(List.of(".env", "prod.env", "a.YML", "a.json", "a.properties", "plain"))
-                .extracting(KeyValueSource::ofName)
-                .containsExactly(
-                        KeyValueSource.DOTENV,
-                        KeyValueSource.DOTENV,
-                        KeyValueSource.YAML,
-                        KeyValueSource.JSON,
-                        KeyValueSource.PROPERTIES,
-                        KeyValueSource.PROPERTIES);
-    }
-
-    @Property(tries = 300, seed = "4711")
-    void keysWrittenAsProperties_readBackTheSame(@ForAll("keys") Map<String, String> keys) {
-        assertThat(KeyValueSource.PROPERTIES.read(KeyValueTarget.write(keys, "a.properties")))
-                .isEqualTo(keys);
-    }
-
-    @Test
-    void zeroAndByteOrderMark_writtenAsProperties_readBackTheSame() {
-        for (Map<String, String> keys : List.of(Map.of("a", "\0"), Map.of("\uFEFFa", "1")))
-            assertThat(KeyValueSource.PROPERTIES.read(KeyValueTarget.write(keys, "a.properties")))
-                    .isEqualTo(keys);
-    }
-
-    @Property(tries = 300, seed = "4711")
-    void keysWrittenAsJson_readBackTheSame(@ForAll("keys") Map<String, String> keys) {
-        assertThat(KeyValueSource.JSON.read(KeyValueTarget.write(keys, "a.json")))
-                .isEqualTo(keys);
-    }
-
-    @Property(tries = 300, seed = "4711")
-    void keysWrittenAsYaml_readBackTheSame(@ForAll("keys") Map<String, String> keys) {
-        assertThat(KeyValueSource.YAML.read(KeyValueTarget.write(keys, "a.yaml")))
-                .isEqualTo(keys);
-    }
-
-    @net.jqwik.api.Provide
-    net.jqwik.api.Arbitrary<Map<String, String>> keys() {
-        var key = net.jqwik.api.Arbitraries.strings()
-                .withChars("ab.=:# !\\\tä配")
+    @Provide
+    Arbitrary<Map<String, String>> keys() {
+        var key = Arbitraries.strings()
+                .withChars("ab.=:# !\\\tä配\uFEFF")
                 .ofMinLength(1)
                 .ofMaxLength(8);
-        var value = net.jqwik.api.Arbitraries.strings()
-                .withChars("ab '\"=:#!\\\t\n\r{}[],&*%@`-ä配")
+        var value = Arbitraries.strings()
+                .withChars("ab '\"=:#!\\\t\n\r\0{}[],&*%@`-ä配")
                 .ofMaxLength(20);
-        return net.jqwik.api.Arbitraries.maps(key, value).ofMaxSize(6).map(LinkedHashMap::new);
-    }
-
-    @Test
-    void fileWithoutKeys_cannotBeWritten() {
-        assertThatThrownBy(() -> KeyValueTarget.write(Map.of("a", "b"), "notes.txt"))
-                .hasMessageContaining("has no keys");
+        return Arbitraries.maps(key, value).ofMinSize(1).ofMaxSize(6).map(LinkedHashMap::new);
     }
 }

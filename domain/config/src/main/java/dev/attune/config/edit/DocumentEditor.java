@@ -50,6 +50,8 @@ final class DocumentEditor {
         lineEnd = findLineEnd(decoded);
         editor = KeyEditor.create(
                 file.format(), file.text().substring(part.start(), part.end()).replace(lineEnd, "\n"), file.limits());
+        editor.isAscii = file.format() == Format.PROPERTIES
+                && file.text().length() == file.bytes().size();
     }
 
     /** Editors write line feeds. If all lines of a file end differently, this returns the ending to restore afterwards. */

@@ -34,6 +34,9 @@ abstract class KeyEditor {
     /** Escapes and indents new content within a size limit. */
     EditOutput output = EditOutput.FILE;
 
+    /** Whether the whole file is ASCII. Properties then stay so, because many programs read them as Latin-1. */
+    boolean isAscii;
+
     private final Map<String, SourceNode> byKey = new LinkedHashMap<>();
     // Maps, lists and overridden lines have nodes too, so the limits on keys do not limit the nodes.
     private final DerivedMemoryLimit memory;

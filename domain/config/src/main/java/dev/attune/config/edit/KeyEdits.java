@@ -3,6 +3,7 @@ package dev.attune.config.edit;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Documents;
+import dev.attune.config.format.Dotenv;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.ParseLimits;
@@ -246,7 +247,9 @@ public final class KeyEdits {
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT,
                     file.file() + (file.format() == Format.BINARY ? ": a binary file" : ": plain text")
-                            + " has no keys (expected: a file of keys and values)");
+                            + " has no keys (expected: "
+                            + (Dotenv.isDotenv(file.file()) ? "attune edit, or attune file import into " : "")
+                            + "a file of keys and values)");
     }
 
     /** Returns whether a file is a single document with a condition. Readers without profiles get it nevertheless. */

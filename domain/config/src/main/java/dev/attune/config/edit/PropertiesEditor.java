@@ -3,6 +3,7 @@ package dev.attune.config.edit;
 import dev.attune.config.format.ParseLimits;
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.Properties;
 import java.util.Set;
@@ -13,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Edits properties files. The last line with a key takes effect, so that line is changed; a removal deletes them all.
  */
-final class PropertiesEditor extends KeyEditor {
+public final class PropertiesEditor extends KeyEditor {
 
+    private static final HexFormat HEX = HexFormat.of().withUpperCase();
     private static final Pattern PLAIN_KEY = Pattern.compile(" *+([\\w.\\[\\]-]++)[=: \\n]");
     /** The entries that have a key and no separator. */
     private final Set<SourceNode> bare = new LinkedHashSet<>();
@@ -102,7 +104,17 @@ final class PropertiesEditor extends KeyEditor {
     }
 
     private String escaped(String raw, boolean isKey) {
-        return output.escape(raw, (c, i) -> switch (c) {
+        return output.escape(raw, listEscapes(isKey, isAscii));
+    }
+
+    /** Returns the line for a key, with its line feed. */
+    public static String formatLine(String key, String value) {
+        return EditOutput.FILE.escape(key, listEscapes(true, false)) + "="
+                + EditOutput.FILE.escape(value, listEscapes(false, false)) + "\n";
+    }
+
+    private static EditOutput.Escapes listEscapes(boolean isKey, boolean ascii) {
+        return (c, i) -> switch (c) {
             case '\\' -> "\\\\";
             case '\n' -> "\\n";
             case '\r' -> "\\r";
@@ -113,7 +125,7 @@ final class PropertiesEditor extends KeyEditor {
             // Unescaped, these could be mistaken for UTF-16 or a byte order mark.
             case '\0' -> "\\u0000";
             case '\uFEFF' -> "\\uFEFF";
-            default -> null;
-        });
+            default -> ascii && c > 0x7f ? "\\u" + HEX.toHexDigits(c) : null;
+        };
     }
 }

@@ -57,7 +57,7 @@ final class TomlDocument {
         }
     }
 
-    /** Converts numbers without a fraction to integers, because the parser turns {@code 10.0} into {@code 1E+1}. */
+    /** Converts numbers without a fraction, such as {@code 10.0}, to integers. */
     private static JsonNode restoreIntegers(JsonNode node) {
         if (node instanceof ObjectNode object) {
             object.properties().forEach(each -> each.setValue(restoreIntegers(each.getValue())));

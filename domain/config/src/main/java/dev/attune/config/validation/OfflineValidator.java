@@ -4,6 +4,7 @@ import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.edit.TypoFinder;
 import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.config.format.Document;
+import dev.attune.config.format.Dotenv;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.ParseLimits;
@@ -71,6 +72,7 @@ public final class OfflineValidator {
             if (broken.isPresent()) throw broken.get();
             Optional<YamlTags.InvalidTag> tag = YamlTags.findInvalid(document);
             if (tag.isPresent()) throw tag.get().toFailure();
+            Dotenv.check(document);
             if (file.file().endsWith(".policy")) warnings.add("policies are not checked offline");
             if (file.file().endsWith(FileSchema.SUFFIX))
                 warnings.addAll(FileSchema.of(document).describeMisspelledKeywords());

@@ -70,8 +70,15 @@ final class EditPropertiesTest {
                 expected = KeyEdits.apply(expected, new KeyEdit(each.key(), value, LiteralType.STRING, null));
             }
 
-            assertThat(KeyEdits.mapped(file, values::getOrDefault).toUtf8()).isEqualTo(expected.text());
+            Document mapped = file.withContent(KeyEdits.mapped(file, values::getOrDefault));
+            assertThat(toComparable(mapped)).isEqualTo(toComparable(expected));
         });
+    }
+
+    /** Only an edit keeps properties ASCII. A revealed secret or a reference reaches its reader as UTF-8. */
+    private static String toComparable(Document file) {
+        if (file.format() != Format.PROPERTIES) return file.text();
+        return EditOutput.FILE.escape(file.text(), (c, i) -> c > 0x7f ? "\\u%04X".formatted((int) c) : null);
     }
 
     @Test

@@ -133,7 +133,9 @@ final class DocumentsTest {
         InvalidDocumentException refused =
                 catchThrowableOfType(InvalidDocumentException.class, () -> Documents.keys("a.txt", Bytes.wrap(bytes)));
 
-        assertThat(refused).hasMessage("line 2, column 2: not UTF-8 (expected: save the file as UTF-8)");
+        assertThat(refused)
+                .hasMessage(
+                        "line 2, column 2: not UTF-8 (expected: save the file as UTF-8, as iconv -f ENCODING -t UTF-8 FILE does)");
     }
 
     @Test

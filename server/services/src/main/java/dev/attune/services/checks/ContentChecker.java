@@ -2,6 +2,8 @@ package dev.attune.services.checks;
 
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.format.Document;
+import dev.attune.config.format.Dotenv;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.format.YamlTags;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.release.Lookup;
@@ -14,6 +16,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Compare;
+import dev.attune.model.text.TextFile;
 import dev.attune.rollout.rules.RolloutReasons;
 import dev.attune.services.files.CatalogReader;
 import dev.attune.services.files.FileSnapshot;
@@ -30,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /** Runs every check of a new content, apart from those of the gate. Thread-safe; blocks. */
 public final class ContentChecker {
@@ -60,6 +64,8 @@ public final class ContentChecker {
         FlagFileCheck.check(snapshot, content);
         Optional<AttuneException> broken = TemplateRenderer.findSyntaxError(file.file(), content.bytes());
         if (broken.isPresent()) throw broken.get();
+        if (Dotenv.isDotenv(file.file()) && !isReencrypted(snapshot, content))
+            Dotenv.check(secrets.decryptSupplied(file, content));
         List<Compare> schema = schemas.check(
                 snapshot,
                 snapshot.settings().schema().isEmpty() ? content : secrets.decryptSupplied(file, content),
@@ -74,6 +80,15 @@ public final class ContentChecker {
         if (!PolicyTexts.isPolicy(file)) return bound;
         policyCheck.check(snapshot, content.text(), pending);
         return bound.with(PolicyTexts.planIndexEntry(file));
+    }
+
+    /** A file from before a check existed must not block the rotation of encryption keys. */
+    private static boolean isReencrypted(FileSnapshot snapshot, Document content) {
+        UnaryOperator<String> hide =
+                text -> SecretSyntax.ENCRYPTED.matcher(text).replaceAll("");
+        return content.suppliedSecrets().isEmpty()
+                && hide.apply(TextFile.shown(content.bytes()))
+                        .equals(hide.apply(TextFile.shown(snapshot.readCurrentContent())));
     }
 
     /** Where writes are checked, fails if a connected instance rejects the release that a canary rule serves to it. */

@@ -157,7 +157,7 @@ final class FileWorkflowTest {
     void variables_comeFromDotenvFilesAndNotFromDataFiles() {
         put("prod/vars/.env", "\uFEFFhttp_proxy=p\r\nexport PW=\"{secret}a b\"\r\nTYPE=weak\r\nPATH=$PATH:/x\r\n");
         put("prod/vars/.env.example", "SAMPLE=1\n");
-        put("prod/vars/broken.env", "no value\n");
+        cli.ok("no value\n", "put", "prod/vars/broken.env", "--format", "binary");
         put("prod/vars/a.schema.json", "{\"type\": \"object\"}");
         put("prod/vars/logback.xml", "<configuration><root level=\"INFO\"/></configuration>");
         put("prod/vars/routes.yaml", "- id: a\n");

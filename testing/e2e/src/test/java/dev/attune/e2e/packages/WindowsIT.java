@@ -97,7 +97,8 @@ final class WindowsIT {
             try (RunningProcess node = startNode(options)) {
                 assertThat(attune("get " + FILE))
                         .as(node.lastLines())
-                        .contains("discount=10", "title=冬季 促销", "pattern=*", "edited=yes");
+                        .contains("discount=10", "pattern=*", "edited=yes");
+                assertThat(attune("get " + FILE + " title")).contains("冬季 促销");
                 wine.killAll();
             }
     }

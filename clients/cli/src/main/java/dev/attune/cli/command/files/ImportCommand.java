@@ -16,21 +16,22 @@ import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
 import dev.attune.cli.source.KeyValueSource;
 import dev.attune.cli.source.KeyValueTarget;
+import dev.attune.config.edit.Credentials;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
+import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.text.TextFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code import} command. */
 @Command(
         description = {
-            "Import the keys of one file (.env, properties, YAML or JSON), or import a whole folder.",
+            "Import the keys of one file (.env, properties, YAML, JSON, TOML or XML), or import a whole folder.",
             "The imported keys replace the whole content of the target file. Files imported from a folder keep"
                     + " their names."
         })
@@ -62,7 +63,7 @@ public final class ImportCommand extends BaseCommand implements CreatesNames {
             names = "--format",
             paramLabel = "FORMAT",
             description =
-                    "The source's format: dotenv, properties, yaml or json (default: derived from the file name).")
+                    "The source's format: dotenv, properties, yaml, json, toml or xml (default: derived from the file name).")
     @Nullable KeyValueSource format;
 
     @Option(
@@ -91,13 +92,19 @@ public final class ImportCommand extends BaseCommand implements CreatesNames {
         Map<Coordinate, byte[]> files = folder ? folder(path) : Map.of(argument.file(), single());
         if (dryRun) {
             files.forEach((file, text) ->
-                    context.terminal().print("# " + FileAddress.show(file) + "\n" + TextFile.shown(Bytes.wrap(text))));
+                    context.terminal().print("# " + FileAddress.show(file) + "\n" + mask(file.file(), text)));
             return 0;
         }
         var api = new FileApi(context.client(), strategy, intended::addTo);
         check(api, files);
         release(api, files);
         return 0;
+    }
+
+    private static String mask(String name, byte[] content) {
+        String text = InputReader.describe(content);
+        return Credentials.mask(name, Format.of(name), text, text, ParseLimits.DEFAULT)
+                .after();
     }
 
     /** Warns of the keys that the files remove. Several files are validated first, because each is released separately. */
@@ -167,39 +174,18 @@ public final class ImportCommand extends BaseCommand implements CreatesNames {
     }
 
     private byte[] single() throws IOException {
-        Coordinate file = argument.file();
-        if (source.equals(PROCESS_ENVIRONMENT)) {
-            return written(KeyValueSource.environment(context.environment(), prefix), file.file());
-        }
+        String name = argument.file().file();
+        if (source.equals(PROCESS_ENVIRONMENT))
+            return new KeyValueTarget(name, prefix)
+                    .writeVariables(new TreeMap<>(context.environment()))
+                    .unsafeArray();
         byte[] bytes = InputReader.read(source, context.terminal(), context.workingDirectory());
-        KeyValueSource from =
-                format != null ? format : KeyValueSource.ofName(source.equals("-") ? file.file() : source);
-        String text = InputReader.text(bytes, source);
-        // Bytes of the same format stay as they are, with their comments.
-        boolean same = from == KeyValueSource.ofName(file.file()) && from != KeyValueSource.DOTENV;
-        boolean whole = same && prefix.isEmpty();
-        Map<String, String> keys = Map.of();
+        KeyValueSource from = format != null ? format : KeyValueSource.ofName(source.equals("-") ? name : source);
         try {
-            if (whole) from.check(text);
-            else keys = from.readForImport(text);
-        } catch (IllegalArgumentException e) {
+            return from.convert(Bytes.wrap(bytes), prefix, name).unsafeArray();
+        } catch (IllegalArgumentException | InvalidDocumentException e) {
             throw new IllegalArgumentException(source + ": " + e.getMessage(), e);
         }
-        if (whole) return bytes;
-        var kept = new LinkedHashMap<String, String>();
-        keys.forEach((key, value) -> {
-            if (key.startsWith(prefix) && key.length() > prefix.length())
-                kept.put(key.substring(prefix.length()), value);
-        });
-        return written(kept, file.file());
-    }
-
-    private byte[] written(Map<String, String> keys, String fileName) {
-        if (keys.isEmpty()) {
-            String which = prefix.isEmpty() ? "" : " start with '" + prefix + "'";
-            throw new IllegalArgumentException(source + ": no keys" + which + " (expected: at least one)");
-        }
-        return KeyValueTarget.write(keys, fileName).getBytes(StandardCharsets.UTF_8);
     }
 
     private Map<Coordinate, byte[]> folder(Path folder) throws IOException {

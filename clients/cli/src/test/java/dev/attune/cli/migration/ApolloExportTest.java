@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -138,6 +139,7 @@ final class ApolloExportTest {
         String wanted = new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
         String name = new String(key.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
         assertThat(text).isNotNull();
-        assertThat(Documents.keys("a.properties", Bytes.wrap(text))).isEqualTo(Map.of(name, wanted));
+        assertThat(Documents.keys("a.properties", Bytes.wrap(Objects.requireNonNull(text))))
+                .isEqualTo(Map.of(name, wanted));
     }
 }

@@ -14,6 +14,7 @@ import dev.attune.model.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.BiConsumer;
@@ -78,7 +79,8 @@ final class EditPropertiesTest {
     /** Only an edit keeps properties ASCII. A revealed secret or a reference reaches its reader as UTF-8. */
     private static String toComparable(Document file) {
         if (file.format() != Format.PROPERTIES) return file.text();
-        return EditOutput.FILE.escape(file.text(), (c, i) -> c > 0x7f ? "\\u%04X".formatted((int) c) : null);
+        return EditOutput.FILE.escape(
+                file.text(), (c, i) -> c > 0x7f ? String.format(Locale.ROOT, "\\u%04X", (int) c) : null);
     }
 
     @Test

@@ -11,7 +11,7 @@ public final class Durations {
     /** Returns the duration in seconds. */
     public static long seconds(String option, String text) {
         return DurationText.parse(text, "s", "m", "h", "d")
-                .filter(duration -> duration.getNano() == 0 && duration.toDays() < DAYS_MAX)
+                .filter(duration -> duration.toNanosPart() == 0 && duration.toDays() < DAYS_MAX)
                 .orElseThrow(() ->
                         new IllegalArgumentException(option + ": " + text + " (expected: as in 90s, 10m, 2h or 1d)"))
                 .toSeconds();

@@ -1251,6 +1251,56 @@ export interface components {
             /** @description The variant's value, as JSON text. */
             value?: string;
         };
+        FlagUsageResponse: {
+            /** @description The flags that applications have evaluated in the last 30 days, by name and application. */
+            uses: components["schemas"]["FlagUsageResponseUse"][];
+            /** @description The flags that applications have asked for, and that did not exist. */
+            missing: components["schemas"]["FlagUsageResponseUse"][];
+            /** @description The work of the users whom a flag assigns at random, for its newest definition in each application. */
+            comparisons: components["schemas"]["FlagUsageResponseComparison"][];
+            /** @description The newest harmful variant of each flag, for a day. */
+            findings: components["schemas"]["FlagUsageResponseFinding"][];
+        };
+        FlagUsageResponseComparison: {
+            flag: string;
+            application: string;
+            since: string;
+            variants: components["schemas"]["FlagUsageResponseVariant"][];
+        };
+        FlagUsageResponseFinding: {
+            flag: string;
+            variant: string;
+            application: string;
+            time: string;
+            takenBack: boolean;
+            /** @description The harm, and what Attune did or advises, in sentences. */
+            message: string;
+        };
+        FlagUsageResponseUse: {
+            flag: string;
+            application: string;
+            /** @description Accurate to a minute, or to an hour after a change of the leader. */
+            lastUsed: string;
+        };
+        FlagUsageResponseVariant: {
+            name: string;
+            /** Format: int64 */
+            work: number;
+            /** Format: int64 */
+            failures: number;
+            /**
+             * Format: double
+             * @description The mean duration of the work that did not fail.
+             */
+            meanMillis?: number;
+            /**
+             * Format: int32
+             * @description The recent users that the verdict is based on; at most 512.
+             */
+            users: number;
+            /** @description worse, no-harm-seen or too-few-users */
+            verdict: string;
+        };
         GrantInfo: {
             environment: string;
             application: string;
@@ -3444,6 +3494,11 @@ export type FlagDraftResponseFlag = components['schemas']['FlagDraftResponseFlag
 export type FlagDraftResponseShare = components['schemas']['FlagDraftResponseShare'];
 export type FlagPreviewRequest = components['schemas']['FlagPreviewRequest'];
 export type FlagPreviewResponse = components['schemas']['FlagPreviewResponse'];
+export type FlagUsageResponse = components['schemas']['FlagUsageResponse'];
+export type FlagUsageResponseComparison = components['schemas']['FlagUsageResponseComparison'];
+export type FlagUsageResponseFinding = components['schemas']['FlagUsageResponseFinding'];
+export type FlagUsageResponseUse = components['schemas']['FlagUsageResponseUse'];
+export type FlagUsageResponseVariant = components['schemas']['FlagUsageResponseVariant'];
 export type GrantInfo = components['schemas']['GrantInfo'];
 export type GrantRequest = components['schemas']['GrantRequest'];
 export type GrantedLease = components['schemas']['GrantedLease'];

@@ -5,9 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.options.FilePayload;
+import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
+import dev.attune.client.signal.FlagCounter;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.junit.RunScope;
+import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.flags.FlagOrigin;
+import dev.attune.model.flags.FlagVersion;
 import java.net.http.HttpResponse;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -554,6 +559,45 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.sees("Which variant means off?");
         browser.confirm("Add to draft");
         awaitSwitch("theme", false);
+    }
+
+    @Test
+    void flagInUse_showsItsVariants_andIsRemovedOnlyIfThatIsIntended() {
+        server.put("used", "shop", "flags.json", """
+                {"flags": {"express": {"state": "ENABLED", "variants": {"on": true, "off": false}, "defaultVariant": "off",
+                  "targeting": {"fractional": [["on", 25], ["off", 75]]}}}}""");
+        try (AttuneClient client = AttuneClient.builder()
+                .endpoints(server.endpoint())
+                .token(server.token())
+                .snapshotDirectory(null)
+                .signalInterval(Duration.ofMillis(500))
+                .build()) {
+            FlagCounter counter = new FlagCounter();
+            client.config(InstanceSpec.of("i1", "used", "shop").readingFlags())
+                    .signals()
+                    .source(counter);
+            counter.countEvaluation("express", FlagOrigin.OWN);
+            counter.countEvaluation("expres", FlagOrigin.MISSING);
+            FlagVersion version = new FlagVersion("express", FlagOrigin.OWN, "default", 1, 1);
+            for (int user = 0; user < 400; user++)
+                counter.countWork(version, user % 4 == 0 ? "on" : "off", user, user % 8 == 0, 5_000_000);
+
+            browser.open("envs/used/flags");
+            browser.sees("that do not exist Flag Application Last used expres shop");
+            browser.sees("users had failures");
+            browser.clickInRow("express", "Results");
+            browser.sees("on 100 100 50 (50.0%) 5.0 ms Worse");
+            browser.click("Close");
+            browser.clickInRow("express", "Targeting");
+            browser.click("Cancel");
+
+            browser.click("Remove express");
+            browser.click("Review and release");
+            browser.click("Release to");
+            browser.sees("shop evaluated express");
+            browser.click("Yes, go on");
+            awaitContent("envs/used/apps/shop/files/flags.json", "{\"flags\": {}}");
+        }
     }
 
     @Test

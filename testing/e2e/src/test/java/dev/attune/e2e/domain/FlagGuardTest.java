@@ -207,6 +207,9 @@ final class FlagGuardTest extends SharedNodeFixture {
                 .containsExactly(
                         new FlagUsageResponse.Variant("off", 300, 300, null, 300, "worse"),
                         new FlagUsageResponse.Variant("on", 100, 0, 5.0, 100, "no-harm-seen"));
+        assertThat(ok("flag show " + environment + "/shop new-ui"))
+                .containsPattern("off +300 +300 +300 \\(100.0%\\) +- +worse")
+                .containsPattern("on +100 +100 +0 \\(0.0%\\) +5.0 ms +no harm seen");
         // A finding elsewhere shows that the guard has had a round.
         put(environment + "/till/flags.json", toFile(25, 5));
         serve(connect("till"), FlagOrigin.OWN, 1, "on");
@@ -226,6 +229,10 @@ final class FlagGuardTest extends SharedNodeFixture {
                 awaitUsage("shop", each -> each.uses().size() + each.missing().size() == 2);
         assertThat(usage.uses()).extracting("flag").containsExactly("new-ui");
         assertThat(usage.missing()).extracting("flag").containsExactly("new-uj");
+        assertThat(ok("flag list " + environment + "/shop"))
+                .containsPattern("new-ui +on 25% · off 75% +shop ")
+                .containsPattern("new-ui.v2 .* no use reported")
+                .containsPattern("new-uj +shop ");
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> node.dump()
                         .getOrDefault("flag-evaluated/" + environment + "/shop/", "")
@@ -234,6 +241,7 @@ final class FlagGuardTest extends SharedNodeFixture {
         write("none.json", "{\"flags\": {}}");
         write("git/shop/flags.json", "{\"flags\": {}}");
         for (String door : List.of(
+                "flag remove " + environment + "/shop new-ui",
                 "unset " + file + " flags.new-ui",
                 "put " + file + " -f none.json",
                 "file delete " + file + " -y",

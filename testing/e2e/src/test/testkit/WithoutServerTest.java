@@ -11,7 +11,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 
 /** Runs in the project that PackagedTestkitIT creates. */
-@SpringBootTest(properties = {"attune.enabled=false", "discount=5"})
+@SpringBootTest(properties = "discount=5")
 class WithoutServerTest {
     @Test
     void existingTest_usesItsOwnValues(@Autowired Shop shop) {

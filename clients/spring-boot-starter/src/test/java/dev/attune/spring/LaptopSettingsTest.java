@@ -1,8 +1,9 @@
 package dev.attune.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.attune.client.config.Config;
+import dev.attune.model.config.KeyStatus.Effect;
 import dev.attune.spring.autoconfigure.AttuneAutoConfiguration;
 import dev.attune.testkit.AttuneExtension;
 import dev.attune.testkit.TestServer;
@@ -75,12 +76,57 @@ final class LaptopSettingsTest {
     }
 
     @Test
-    void lateSettings_areNamedWithTheirFile_andWithoutValues(TestServer server, CapturedOutput output)
-            throws IOException {
-        server.put("test", "late", "application.yaml", "attune.restart.enabled: true");
-        bundle(server, "late", "attune.token=" + server.token());
+    void settingsInAProfilesFile_work(TestServer server, CapturedOutput output) throws IOException {
+        server.put("dev", "habit", "application.yaml", "size: 7");
+        bundle(server, "habit", "attune.endpoints=127.0.0.1:1");
         write(
                 "jar/application-local.yaml",
+                "spring.application.name: habit-local",
+                "attune: {environment: dev, endpoints: '" + server.endpoint() + "', token: '" + server.token() + "'}");
+        try (var context = start()) {
+            assertThat(context.getBean(Shop.class).size).isEqualTo(7);
+        }
+
+        // The plain file lacks a setting, and a file outside the jar beats the profile's.
+        write(
+                "jar/application.properties",
+                "spring.application.name=habit",
+                "spring.config.import=attune:",
+                "attune.start.local-copies=false");
+        write("config/application-local.properties", "attune.environment=outer");
+        server.put("outer", "habit", "application.yaml", "size: 8");
+        try (var context = start()) {
+            assertThat(context.getBean(Shop.class).size).isEqualTo(8);
+        }
+        assertThat(listIgnored(output)).isEmpty();
+    }
+
+    @Test
+    void keyThatALocalFileOverrides_isNeverReportedAsLive(TestServer server) throws Exception {
+        server.put("test", "left", "application.yaml", "size: 2\nbase: 5\ndb.password: word");
+        bundle(server, "left", "attune.token=" + server.token());
+        write("jar/application-local.properties", "size=${base}");
+        try (var context = start()) {
+            assertThat(Started.awaitStatus(context, "size", Effect.OVERRIDDEN))
+                    .contains("application-local.properties");
+            assertThat(context.getBean(Config.class).keyStatuses()).hasSize(1);
+            Started.awaitInstances(server, "left", json -> json.contains("overridden"));
+
+            Started.release(server, context, "size: 3\nbase: 6\ndb.password: word");
+
+            Started.awaitStatus(context, "base", Effect.LIVE);
+            Started.awaitStatus(context, "size", Effect.OVERRIDDEN);
+            assertThat(context.getBean(Shop.class).size).isEqualTo(6);
+        }
+    }
+
+    @Test
+    void lateSettings_areNamedWithTheirFile_andWithoutValues(TestServer server, CapturedOutput output)
+            throws IOException {
+        server.put("test", "late", "application.yaml", "attune.restart.enabled: true\nspring.profiles.include: late");
+        bundle(server, "late", "attune.token=" + server.token());
+        write(
+                "jar/application-late.yaml",
                 "attune: {observer: true, enabled: false, token: hunter2, signals.interval: 1s, start.localCopies: false,",
                 "  live.excluded: [a], instance: {data-center: east, labels.Zone: a}}");
 
@@ -97,13 +143,12 @@ final class LaptopSettingsTest {
                         "attune.instance.data-center",
                         "attune.instance.labels.Zone",
                         "attune.restart.enabled");
-        assertThat(output)
-                .contains("application-local.yaml", "config/application.properties")
-                .doesNotContain("hunter2");
+        assertThat(output).contains("application-late.yaml", "in a local file").doesNotContain("hunter2");
     }
 
     @Test
     void settingsThatWorkOrChangeNothing_areQuiet(TestServer server, CapturedOutput output) throws IOException {
+        server.put("test", "quiet", "application.yaml", "size: 1");
         bundle(server, "quiet", "attune.instance.id=${id}\nid=${random.uuid}\nattune.token=" + server.token());
         write(
                 "jar/application-local.properties",
@@ -122,7 +167,7 @@ final class LaptopSettingsTest {
     @Test
     void invalidLateSetting_doesNotFailTheStart(TestServer server, CapturedOutput output) throws IOException {
         bundle(server, "invalid", "attune.token=" + server.token());
-        write("jar/application-local.properties", "attune.observer=perhaps");
+        server.put("test", "invalid", "application.yaml", "attune.observer: perhaps");
 
         start().close();
 
@@ -130,13 +175,14 @@ final class LaptopSettingsTest {
     }
 
     @Test
-    void importThatAProfileSwitchesOnTooLate_isNamed(TestServer server, CapturedOutput output) throws IOException {
+    void importThatAProfileSwitchesOn_isRead(TestServer server) throws IOException {
         bundle(server, "off", "attune.enabled=false");
-        write("jar/application-local.properties", "attune.enabled=true");
+        write("jar/application-local.properties", "attune.enabled=true", "attune.token=" + server.token());
+        server.put("test", "off", "application.yaml", "size: 3");
 
-        start().close();
-
-        assertThat(listIgnored(output)).containsExactly("attune.enabled");
+        try (var context = start()) {
+            assertThat(context.getBean(Shop.class).size).isEqualTo(3);
+        }
     }
 
     @Test
@@ -176,7 +222,8 @@ final class LaptopSettingsTest {
 
         write("config/application.properties", "attune.start.timeout=100ms");
         write("jar/application-local.properties", "attune.enabled=false");
-        assertThatThrownBy(this::start).hasMessageContaining("could not be read");
-        assertThat(output).contains("may not see such a setting in the file of a profile");
+        try (var alone = start()) {
+            assertThat(alone.getBean(Shop.class).password).isEqualTo("none");
+        }
     }
 }

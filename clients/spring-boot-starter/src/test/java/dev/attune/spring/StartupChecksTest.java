@@ -33,9 +33,9 @@ class StartupChecksTest {
     static class Application {}
 
     @Test
-    void environmentThatAProfileSetsAfterTheImport_failsTheStart(TestServer server, @TempDir Path directory)
+    void environmentOfAProfileThatTheImportActivates_failsTheStart(TestServer server, @TempDir Path directory)
             throws Exception {
-        server.put("test", "profiled", "application.yaml", "a: 1");
+        server.put("test", "profiled", "application.yaml", "spring.profiles.active: prod");
         Files.writeString(
                 directory.resolve("application.properties"), "spring.config.import=attune:\nattune.environment=test");
         Files.writeString(directory.resolve("application-prod.properties"), "attune.environment=prod");
@@ -44,7 +44,6 @@ class StartupChecksTest {
                         .web(WebApplicationType.NONE)
                         .run(
                                 "--spring.config.location=" + directory.toUri(),
-                                "--spring.profiles.active=prod",
                                 "--spring.application.name=profiled",
                                 "--attune.start.local-copies=false",
                                 "--attune.endpoints=" + server.endpoint(),

@@ -129,6 +129,11 @@ public final class Config implements AutoCloseable {
         feed.reporter().recordFileStatus(status);
     }
 
+    /** Reports keys whose values have not been in effect since the start. A key that has a status keeps it. */
+    public void reportEarlierStatuses(List<KeyStatus> statuses) {
+        feed.reporter().recordEarlier(current(), statuses);
+    }
+
     /**
      * Lets rollouts restart this process. Call it once, when the application is ready to serve. The instance must be
      * {@linkplain dev.attune.model.config.InstanceSpec#restartable restartable}, and a supervisor must start the process again.

@@ -108,6 +108,14 @@ final class KeyStatusTable {
                 .put(status.key(), new Entry(status, 0, Optional.empty(), true));
     }
 
+    /** Records the status of a key that no release has changed since the start, for each file that has the key. */
+    void recordEarlier(ConfigSnapshot snapshot, KeyStatus status) {
+        for (FileContent each : snapshot.files().values())
+            if (each.keys() != null && each.keys().containsKey(status.key()))
+                files.computeIfAbsent(each.file(), none -> new LinkedHashMap<>())
+                        .putIfAbsent(status.key(), new Entry(status, 0, Optional.empty(), false));
+    }
+
     /** Replaces the status of a key that has one. */
     void replaceStatus(KeyStatus status) {
         for (Map<String, Entry> entries : files.values())

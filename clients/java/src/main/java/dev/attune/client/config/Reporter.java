@@ -96,6 +96,11 @@ final class Reporter {
         return releases;
     }
 
+    synchronized void recordEarlier(ConfigSnapshot snapshot, List<KeyStatus> statuses) {
+        statuses.forEach(each -> table.recordEarlier(snapshot, each));
+        if (!statuses.isEmpty()) markDue();
+    }
+
     synchronized void recordFileStatus(KeyStatus status) {
         if (states.containsKey(status.key())) table.recordFileStatus(status);
         else table.replaceStatus(status);

@@ -57,6 +57,12 @@ public final class AttuneAutoConfiguration {
         }
 
         @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        static ForeignAnnotationChecker attuneForeignAnnotationChecker(ConfigurableListableBeanFactory factory) {
+            return new ForeignAnnotationChecker(factory, factory.getBeanClassLoader());
+        }
+
+        @Bean
         LogLevelAdapter attuneLogLevelAdapter(
                 ObjectProvider<LoggingSystem> system,
                 ObjectProvider<LoggerGroups> groups,

@@ -71,7 +71,9 @@ final class KeyStatusResolver {
         Map<ConfigurationPropertyName, Set<KeyReader>> readers = reads.findReaders(diff.changedNames());
         List<KeyStatus> statuses = new ArrayList<>();
         for (String key : diff.releasedKeys()) {
+            // The value of a local file can change too, through a placeholder.
             Optional<KeyStatus> ignored = diff.explainShadowed(key)
+                    .or(() -> diff.explainLocalOverride(key))
                     .or(() -> explainSpelling(attempt, key).filter(status -> !queried.test(key)));
             if (ignored.isPresent()) {
                 statuses.add(ignored.get());

@@ -191,6 +191,7 @@ public final class ReleaseSwitch
             Set<String> all = applied.keys().keySet();
             if (!started || all.equals(forecastKeys)) return;
             Set<String> keys = findKeysToForecast();
+            boolean first = forecastKeys.isEmpty();
             forecastKeys = all;
             Map<String, Effect> effects = Map.of();
             try {
@@ -198,6 +199,7 @@ public final class ReleaseSwitch
                     effects = connection.inspect(application, applied, () -> {
                         ReleaseAttempt attempt =
                                 forecastSteps(PropertyDiff.ofKeys(connection, environment, application, applied, keys));
+                        if (first) reportOverrides(attempt.diff());
                         return statusResolver.forecast(
                                 attempt, usesSdkDirectly() || ReleaseEvents.hasListeners(context));
                     });
@@ -206,6 +208,14 @@ public final class ReleaseSwitch
             }
             if (keys.equals(all)) predicted.clear();
             predicted.add(effects);
+        }
+
+        /** Reports the keys that a local file has overridden from the start, because no release gives them a status. */
+        private void reportOverrides(PropertyDiff diff) {
+            List<KeyStatus> overridden = diff.releasedKeys().stream()
+                    .flatMap(key -> diff.explainLocalOverride(key).stream())
+                    .toList();
+            connection.config(application).reportEarlierStatuses(overridden);
         }
 
         /** Returns only the new keys, if they cannot have changed the effect of the others. */

@@ -29,7 +29,12 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
     @Override
     public ConfigData load(ConfigDataLoaderContext context, AttuneConfigDataResource resource) {
         AttuneConnection connection = resource.connection();
-        if (!connection.properties().enabled()) return ConfigData.EMPTY;
+        if (!connection.properties().enabled()) {
+            log.info(
+                    resource
+                            + " is not imported, because attune.enabled is false, as it is by default in a test without @AttuneTest");
+            return ConfigData.EMPTY;
+        }
         OfflineCacheLogRelay relay = OfflineCacheLogRelay.open(log);
         try (relay) {
             if (connection.isReading()) await(resource);

@@ -12,11 +12,11 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The application's connection settings and identity. Read once, at the first {@code attune:} import, from what Spring
- * has read until then: command line, system properties, environment variables, the bundled application file.
+ * The application's connection settings and identity. Read once, at the first {@code attune:} import, from the command
+ * line, system properties, environment variables, local files and earlier imports.
  *
  * @param enabled Whether to import the configuration from Attune. When false, the application uses its bundled files
- *     only.
+ *     only. Defaults to false in a Spring test without @AttuneTest.
  * @param endpoints Addresses of nodes: host:port, http://host:port or https://host:port.
  * @param token Token to authenticate with. Prefer token-file or the environment variable ATTUNE_TOKEN.
  * @param tokenFile File that holds the token. When it is replaced, the new token is used without a restart.
@@ -43,12 +43,12 @@ public record AttuneProperties(
     static AttuneProperties bind(Binder binder) {
         AttuneProperties bound = binder.bindOrCreate("attune", AttuneProperties.class);
         Instance given = bound.instance;
-        if (!given.dataCentre.isEmpty()) return bound;
-        String dataCenter =
-                binder.bind("attune.instance.data-center", String.class).orElse("");
+        String dataCenter = given.dataCentre.isEmpty()
+                ? binder.bind("attune.instance.data-center", String.class).orElse("")
+                : given.dataCentre;
         Instance instance = new Instance(given.id, given.cluster, dataCenter, given.ip, given.labels);
         return new AttuneProperties(
-                bound.enabled,
+                binder.bind("attune.enabled", Boolean.class).orElseGet(() -> !Launch.isSpringTest()),
                 bound.endpoints,
                 bound.token,
                 bound.tokenFile,

@@ -21,7 +21,9 @@ record ImportSettings(
                 AttuneProperties.bind(binder),
                 binder.bindOrCreate("attune.signals", AttuneSignalProperties.class),
                 binder.bindOrCreate("attune.restart", AttuneRestartProperties.class),
-                binder.bind("attune.observer", Boolean.class).orElse(false),
+                binder.bind("attune.observer", Boolean.class)
+                        // A process at a breakpoint would delay every write.
+                        .orElseGet(() -> Launch.isDebugged() && !Launch.isSpringTest()),
                 binder.bind("attune.flags.enabled", Boolean.class).orElse(true));
     }
 

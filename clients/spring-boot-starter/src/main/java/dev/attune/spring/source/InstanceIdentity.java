@@ -28,7 +28,9 @@ final class InstanceIdentity {
         addProfiles(binder, "active", profiles);
         Map<String, String> labels = new TreeMap<>();
         labels.put(
-                VERSION, binder.bind("spring.application.version", String.class).orElse(""));
+                VERSION,
+                binder.bind("spring.application.version", String.class)
+                        .orElseGet(() -> Launch.findJarVersion().orElse("")));
         String joined = String.join(" ", profiles);
         if (joined.length() <= InstanceSpec.LABEL_LENGTH_MAX) labels.put(ProfileFiles.LABEL, joined);
         labels.values().removeIf(String::isEmpty);

@@ -12,8 +12,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 /** Finds the settings that Spring has read too late for the import. Its warnings contain no values, because one is the token. */
 final class LateSettingsChecker {
     static final String REMEDY =
-            "Set it on the command line, in an environment variable, in config/application.properties"
-                    + " of the working directory (config/bootstrap.properties for an import in a bootstrap file), or next to spring.config.import.";
+            "Set it on the command line, in an environment variable, or in a local file. A profile's file counts if one of these activates the profile.";
 
     private final PropertyView view;
 

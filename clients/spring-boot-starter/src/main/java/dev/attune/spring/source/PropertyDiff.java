@@ -270,6 +270,18 @@ public final class PropertyDiff {
         });
     }
 
+    /** Returns the status of a key that a local file overrides, such as a profile's file in the jar. */
+    public Optional<KeyStatus> explainLocalOverride(String key) {
+        return connection.inspect(application, change.after(), () -> {
+            PropertyView.Winner winner = after.findWinner(key);
+            // A wrapper, as for decryption, keeps only the name of a source.
+            boolean local = winner != null && winner.source().getName().startsWith("Config resource '");
+            return local
+                    ? Optional.of(explainUnchanged(key)).filter(status -> status.effect() == Effect.OVERRIDDEN)
+                    : Optional.empty();
+        });
+    }
+
     /** Returns whether the value of a key came from an imported file before the change. */
     private boolean wasImported(String key) {
         PropertyView.Winner winner = connection.inspect(application, change.before(), () -> before.findWinner(key));

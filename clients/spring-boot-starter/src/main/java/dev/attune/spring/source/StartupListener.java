@@ -104,7 +104,7 @@ final class StartupListener implements ApplicationListener<SpringApplicationEven
         return file.file() + " (release " + file.release() + overlay + ")";
     }
 
-    /** Fails if a local file, such as that of a profile, names another environment than the import has used. */
+    /** Fails if a local file, such as that of a profile which the import has activated, names another environment than the import has used. */
     private static void requireSameEnvironment(AttuneProperties used, ConfigurableEnvironment environment) {
         Binder local = new Binder(
                 ConfigurationPropertySources.from(environment.getPropertySources().stream()
@@ -112,12 +112,10 @@ final class StartupListener implements ApplicationListener<SpringApplicationEven
                         .toList()),
                 new PropertySourcesPlaceholdersResolver(environment));
         AttuneProperties wanted = AttuneProperties.bind(local);
-        String remedy = "Move spring.config.import into the file that sets this value, for example the file of the"
-                + " profile, or set the value on the command line or in an environment variable.";
         if (wanted.environment() != null && !wanted.environment().equals(used.environment()))
             throw new AttuneImportException(
                     "attune.environment is " + wanted.environment() + ", but the import ran before Spring read that"
                             + " value and used the environment " + used.environment(),
-                    remedy);
+                    LateSettingsChecker.REMEDY);
     }
 }

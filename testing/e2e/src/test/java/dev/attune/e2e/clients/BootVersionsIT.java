@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -50,6 +51,9 @@ final class BootVersionsIT {
 
     @TempDir
     private Path directory;
+
+    // Further source code for the application's class.
+    private String fields = "";
 
     @BeforeAll
     static void startServer() throws Exception {
@@ -89,6 +93,7 @@ final class BootVersionsIT {
             application.awaitLine("released-pattern WARN Application empty has no files", TIMEOUT);
             application.awaitLine("released-pattern INFO Started", TIMEOUT);
             awaitState(application, "hello 5 1 debug=false");
+            assertThat(listInstances(name)).contains("\"service.version\":\"7.1\"");
 
             release(
                     name,
@@ -121,6 +126,43 @@ final class BootVersionsIT {
         }
     }
 
+    @Test
+    @OnlyInLongRun
+    void applicationUnderADebugger_doesNotVote() throws Exception {
+        release("debugged", "greeting: hello\npool.size: 5\nshop.discount: 1");
+        // With onuncaught, the agent neither listens nor suspends the process at its start.
+        String agent = "-agentlib:jdwp=transport=dt_socket,server=y,address=127.0.0.1:0,onuncaught=y,launch=true";
+        try (RunningProcess application = launcher("2.7.18", "debugged", List.of())
+                .environment(Map.of("JAVA_TOOL_OPTIONS", agent))
+                .start()) {
+            application.awaitLine("released-pattern INFO Started", TIMEOUT);
+
+            release("debugged", "greeting: bad\npool.size: 500\nshop.discount: 1");
+
+            assertThat(awaitState(application, "reason=pool.size")).startsWith("hello 5 1");
+        }
+    }
+
+    @Test
+    @OnlyInLongRun
+    void fieldWithAnAnnotationOfNacos_failsTheStartWithItsName() throws Exception {
+        release("moved", "greeting: hello\npool.size: 5\nshop.discount: 1");
+        String annotation = "@com.alibaba.nacos.api.config.annotation.NacosValue(\"${size}\") ";
+        fields = annotation + "int preset = 1; " + annotation + "int forgotten;";
+        try (RunningProcess application = launcher("2.7.18", "moved", List.of("com.alibaba.nacos:nacos-api:3.1.1"))
+                .start()) {
+            assertThat(application.awaitExit(TIMEOUT)).isNotZero();
+            assertThat(application.output()).contains("sample.StarterApplication.forgotten would stay empty", "@Value");
+        }
+    }
+
+    private static String listInstances(String application) throws Exception {
+        return RestClient.of(server.endpoint())
+                .withToken(server.token())
+                .send("GET", "/api/v1/envs/test/apps/" + application + "/instances", "")
+                .body();
+    }
+
     private static void release(String application, String text) {
         server.put("test", application, "application.yaml", text);
     }
@@ -138,7 +180,7 @@ final class BootVersionsIT {
     private ProcessLauncher launcher(String boot, String name, List<String> more) throws Exception {
         List<String> libraries = new ArrayList<>(more);
         libraries.addAll(List.of(BOOT + "starter-actuator:" + boot, BOOT + "starter-validation:" + boot));
-        List<String> classPath = new ArrayList<>(List.of(directory.toString()));
+        List<String> classPath = new ArrayList<>(List.of(directory + "/application.jar"));
         for (Class<?> type : List.of(Live.class, AttuneClient.class, AttuneException.class))
             classPath.add(Path.of(type.getProtectionDomain()
                             .getCodeSource()
@@ -167,7 +209,8 @@ final class BootVersionsIT {
         Path source = Files.writeString(
                 directory.resolve("StarterApplication.java"),
                 Files.readString(Path.of("src/test/clients/StarterApplication.java"))
-                        .replace("jakarta", validationPackage));
+                        .replace("jakarta", validationPackage)
+                        .replace("private final Live<Pool> pool;", fields + "private final Live<Pool> pool;"));
         String[] arguments = {
             "--release",
             "17",
@@ -181,6 +224,12 @@ final class BootVersionsIT {
             source.toString()
         };
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
+                .isZero();
+        Path manifest = Files.writeString(directory.resolve("manifest"), "Implementation-Version: 7.1\n");
+        String[] packing = {
+            "cfm", directory + "/application.jar", manifest.toString(), "-C", directory.toString(), "sample"
+        };
+        assertThat(java.util.spi.ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, packing))
                 .isZero();
     }
 }

@@ -26,6 +26,7 @@ final class AttuneTestExtension implements BeforeAllCallback, AfterAllCallback {
         TestServer server = new AttuneExtension().server(context);
         for (AttuneFile each : test.files())
             server.put(test.environment(), each.application(), each.name(), each.text());
+        set("attune.enabled", "true");
         set("attune.endpoints", server.endpoint());
         set("attune.token", server.token());
         set("attune.environment", test.environment());

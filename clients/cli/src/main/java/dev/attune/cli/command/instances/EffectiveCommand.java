@@ -14,8 +14,10 @@ import dev.attune.config.template.TemplateRenderer;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.ProfileFiles;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +72,9 @@ public final class EffectiveCommand extends BaseCommand {
     @Option(names = "--reveal", description = "Print secrets in plaintext. The audit log records this.")
     boolean reveal;
 
+    // What overrides a key on the connected instance, by FILE#KEY.
+    private final Map<String, String> overrides = new HashMap<>();
+
     @Override
     public Integer call() {
         String[] parts = address.split("/", -1);
@@ -103,7 +108,9 @@ public final class EffectiveCommand extends BaseCommand {
                             file.file(),
                             key.key(),
                             requireNonNullElse(key.value(), orEmpty(key.maskedValue())),
-                            key.layer() + describeTuning(key));
+                            key.layer()
+                                    + describeTuning(key)
+                                    + overrides.getOrDefault(file.file() + "#" + key.key(), ""));
             return context.show(table);
         });
         EffectiveResponse answer = response.body();
@@ -131,17 +138,21 @@ public final class EffectiveCommand extends BaseCommand {
 
     /** Fills the options that were not given from the connected instance. */
     private void adoptIdentity(ApiPath application, String id) {
-        InstanceInfo found =
+        InstanceStatus status =
                 InstancePager.readApplication(context, application.resolve("instances")).body().instances().stream()
-                        .map(InstanceStatus::info)
-                        .filter(each -> each.id().equals(id))
+                        .filter(each -> each.info().id().equals(id))
                         .findFirst()
                         .orElse(null);
-        if (found == null) {
+        if (status == null) {
             context.terminal()
                     .say("attune: " + id + " is not connected, so its overlay and labels are only those that you give");
             return;
         }
+        for (var file : status.files())
+            for (var key : orEmpty(file.keys()))
+                if (key.effect().equals(KeyStatus.Effect.OVERRIDDEN.label()))
+                    overrides.put(file.file() + "#" + key.key(), " (overridden: " + key.detail() + ")");
+        InstanceInfo found = status.info();
         if (cluster == null) cluster = found.cluster();
         if (dataCentre.isEmpty()) dataCentre = found.dataCentre();
         if (ip.isEmpty()) ip = found.ip();

@@ -1,6 +1,7 @@
 package dev.attune.facades;
 
 import dev.attune.access.Principal;
+import dev.attune.config.release.ReadingApplication;
 import dev.attune.http.memory.HeapSizes;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.memory.Reservation;
@@ -30,8 +31,8 @@ public final class ListedInstance {
     private final InstanceRegistry instances;
     private final Principal caller;
     private final String peer;
-    // Null if the labels did not fit in the memory budget.
-    private final @Nullable InstanceSpec spec;
+    // Null if the labels did not fit in the memory budget. Guarded by this.
+    private @Nullable InstanceSpec spec;
     // Guarded by this. The updates have no file contents, which would outlive their place in the memory budget.
     private final Map<String, ConfigUpdate> given = new TreeMap<>();
     private final Set<String> files = new TreeSet<>();
@@ -71,12 +72,22 @@ public final class ListedInstance {
         for (String file : more)
             if (files.size() < FILES_MAX && !files.contains(file) && reserve(FILE_BYTES + HeapSizes.estimate(file)))
                 files.add(file);
-        if (files.size() == before) return;
+        if (files.size() > before) register(spec);
+    }
+
+    /** Sets the {@link ReadingApplication} of a client that reveals it only by what it listens to. */
+    public synchronized void assignTo(String application) {
+        if (gone || spec == null || ReadingApplication.of(spec).equals(application)) return;
+        spec = ReadingApplication.assign(spec, application);
+        if (!files.isEmpty()) register(spec);
+    }
+
+    private void register(InstanceSpec current) {
         // An entry's files are fixed, so another file needs a new entry.
         entry.left();
         entry = Follower.NOBODY;
         try {
-            entry = instances.follows(caller, spec, new TreeSet<>(files), peer);
+            entry = instances.followsFor(caller, current, new TreeSet<>(files), peer);
             List<FileContent> all = given.values().stream()
                     .flatMap(each -> each.files().stream())
                     .toList();

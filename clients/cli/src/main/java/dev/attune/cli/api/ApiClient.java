@@ -337,6 +337,7 @@ public final class ApiClient {
             String note = unescape(header);
             boolean isRoutine = note.startsWith(ProtectedWrites.NO_CANARY)
                     || note.startsWith(ProtectedWrites.INCIDENT)
+                    || note.startsWith(ProtectedWrites.MUST_REFRESH)
                     || note.equals(ProtectedWrites.NON_VOTERS);
             if (coded.stream().noneMatch(each -> each.message().equals(note)))
                 messages.accept((isRoutine ? "" : "warning: ") + SafeText.line(note));

@@ -30,7 +30,16 @@ public final class ProtectedWrites {
     /** The kind of the rules that say what each application gets. */
     public static final String RULE = "protection";
 
+    /** The start of {@link #describeRefresh}. */
+    public static final String MUST_REFRESH = "Clients of Spring Cloud Config keep their values until they refresh";
+
     private ProtectedWrites() {}
+
+    /** Returns the note of a write or an undo that does not reach some instances. */
+    public static String describeRefresh(long instances) {
+        return MUST_REFRESH + " (instances: " + instances
+                + "). A notification channel of type spring-cloud-bus refreshes them.";
+    }
 
     /** Returns whether a rollout delivers such a write. */
     public static boolean isProtected(RolloutResponse rollout) {

@@ -2,6 +2,7 @@ package dev.attune.config.instance;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.config.record.Records;
+import dev.attune.config.release.ReadingApplication;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.KeyReport;
@@ -72,6 +73,11 @@ public record InstanceRecord(
                     spec.dataCentre(),
                     spec.ip(),
                     spec.labels());
+        }
+
+        /** Returns its {@link ReadingApplication}. */
+        public String findReader() {
+            return labels.getOrDefault(ReadingApplication.LABEL, application);
         }
 
         public InstanceSpec toSpec() {

@@ -56,7 +56,8 @@ public final class Cohort {
 
     public boolean contains(InstanceSpec instance) {
         return digests.length > 0
-                && Arrays.binarySearch(digests, new Named(instance.application(), instance.id()).digest()) >= 0;
+                && Arrays.binarySearch(digests, new Named(ReadingApplication.of(instance), instance.id()).digest())
+                        >= 0;
     }
 
     void write(Encoder out) {

@@ -39,6 +39,7 @@ public final class Bake {
     // The last undo or rollback, until other harm is found.
     private @Nullable UndoCheck undo;
     private boolean hasRecovered;
+    private boolean hasUnreached;
     // The undos whose outcome an earlier leader has seen.
     private List<Long> inheritedUndos = List.of();
     // Earlier steps are no evidence: they came before the first write, an undo or a recovery.
@@ -221,6 +222,11 @@ public final class Bake {
     /** Takes the state of the team's guards, for the next {@link #check}. */
     public void noteAlarm(Alarm present) {
         alarm = present;
+    }
+
+    /** Sets whether an undo may leave some instances with the value. Harm that outlasts it then clears no write. */
+    public void noteUnreached(boolean present) {
+        hasUnreached = present;
     }
 
     /** Evaluates the steps that have finished. */
@@ -485,7 +491,7 @@ public final class Bake {
     /** A later write may hide what the undo has done, if it came at the same time or has made the application worse. */
     private void clearIfInVain(Blame open, boolean harmRemains) {
         UndoCheck last = undo;
-        if (last == null || !last.wasInVain(harmRemains)) return;
+        if (last == null || hasUnreached || !last.wasInVain(harmRemains)) return;
         if (changes.has(each -> each.kind == Kind.RELEASED
                 && each.step > open.rule().found().onsetStep()
                 && (each.trend == Trend.WORSE

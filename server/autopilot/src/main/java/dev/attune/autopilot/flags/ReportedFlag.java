@@ -5,6 +5,7 @@ import dev.attune.config.flags.FlagFile;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.release.GrayRule;
 import dev.attune.config.release.RolloutLock;
+import dev.attune.config.resolve.FileName;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FlagSources;
 import dev.attune.model.flags.FlagVersion;
@@ -22,8 +23,8 @@ record ReportedFlag(FileSnapshot file, Flag flag, String definition) {
         // Anybody who may report can claim harm. That alone must not change the flags of other applications.
         if (!owner.equals(reader.application())
                 && !new ImportGraph(view, reader.environment())
-                        .listFlagOwners(reader.application())
-                        .contains(owner)) return Optional.empty();
+                        .listRecordedUses(reader.application())
+                        .contains(new FileName(owner, FlagSources.FILE))) return Optional.empty();
         FileSnapshot file = FileSnapshot.read(
                 view,
                 new FileSnapshot.SettingsCache(),

@@ -2,6 +2,7 @@ package dev.attune.autopilot.imports;
 
 import dev.attune.autopilot.signals.InstanceNames;
 import dev.attune.autopilot.signals.SignalScope;
+import dev.attune.config.release.ReadingApplication;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -110,7 +111,7 @@ final class TargetMatcher {
         Set<String> names = process.listNames();
         String host = process.readHost();
         // Without a label of its own, an application gets only what can be no other's.
-        boolean isFree = Collections.disjoint(named, applications) && !process.isNamedOutsidePod();
+        boolean isFree = Collections.disjoint(named, applications);
         List<Pair> pairs = new ArrayList<>();
         for (InstanceNames each : Stream.concat(names.stream(), Stream.of(host))
                 .flatMap(name -> byName.getOrDefault(name, List.of()).stream())
@@ -121,7 +122,12 @@ final class TargetMatcher {
             int environment = process.isIn(each.scope().environment()) ? ENVIRONMENT : 0;
             if (named.contains(nameApplication(each.scope())) && claim + connection > 0)
                 pairs.add(new Pair(each, process, LABEL + claim + connection + environment));
-            else if (isFree && claim > 0 && connection > 0) pairs.add(new Pair(each, process, CONNECTION));
+            // The name of a Nacos client is a guess, so another one in the labels proves nothing.
+            else if (isFree
+                    && claim > 0
+                    && connection > 0
+                    && (!process.isNamedOutsidePod() || ReadingApplication.isInferred(each.id())))
+                pairs.add(new Pair(each, process, CONNECTION));
         }
         return pairs;
     }

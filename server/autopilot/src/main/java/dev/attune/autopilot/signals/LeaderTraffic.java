@@ -1,6 +1,7 @@
 package dev.attune.autopilot.signals;
 
 import dev.attune.config.instance.InstanceScope;
+import dev.attune.config.release.ReadingApplication;
 import dev.attune.health.work.TrafficLog;
 import dev.attune.services.autopilot.TrafficSource;
 import dev.attune.signals.series.ExternalQuery;
@@ -46,6 +47,13 @@ public final class LeaderTraffic implements TrafficSource {
         return signals.listConnected().stream()
                 .map(LeaderTraffic::toApplication)
                 .toList();
+    }
+
+    @Override
+    public long countRefreshing(InstanceScope application) {
+        return signals.listNames(toScope(application)).stream()
+                .filter(each -> ReadingApplication.needsRefresh(each.id()))
+                .count();
     }
 
     @Override

@@ -35,6 +35,8 @@ final class TargetMatcherTest {
             only a proxy | prod/a x 10.0.0.7 10.0.0.1 | job=gateway instance=10.0.0.1:80 | !10.0.0.1:80
             only a label | prod/a x 10.0.0.7 10.0.0.7 | job=a instance=10.0.0.1:80 | !10.0.0.1:80
             another name on the host | prod/a x 10.0.0.1 10.0.0.1 | application=crm instance=10.0.0.1:80 | !10.0.0.1:80
+            a guessed name | prod/a nacos:1 10.0.0.1 10.0.0.1 | application=crm instance=10.0.0.1:80 | nacos:1=10.0.0.1:80
+            a guessed name and a claim | prod/a nacos:1 10.0.0.1 10.0.0.7 | application=crm instance=10.0.0.1:80 | !10.0.0.1:80
             a neighbor's | prod/a x 10.0.0.1 10.0.0.1;prod/b y 10.0.0.2 10.0.0.2 | job=b instance=10.0.0.1:80 | ''
             two with labels | prod/a x 10.0.0.1 10.0.0.1;prod/b x 10.0.0.1 10.0.0.1 | job=b instance=10.0.0.1:80;job=a instance=10.0.0.1:81 | x=10.0.0.1:81
             two without | prod/a x 10.0.0.1 10.0.0.1;prod/b x 10.0.0.1 10.0.0.1 | job=j instance=10.0.0.1:80 | ?10.0.0.1:80

@@ -1,6 +1,7 @@
 package dev.attune.facades.apollo;
 
 import dev.attune.access.Principal;
+import dev.attune.config.release.ReadingApplication;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.InstanceSpec;
@@ -47,7 +48,7 @@ record ApolloCaller(Principal caller, InstanceSpec instance) {
 
     /** Returns this client as an instance of another application, whose public files it reads. */
     InstanceSpec as(String application) {
-        return new InstanceSpec(
+        InstanceSpec ofOwner = new InstanceSpec(
                 instance.id(),
                 instance.environment(),
                 application,
@@ -55,6 +56,7 @@ record ApolloCaller(Principal caller, InstanceSpec instance) {
                 instance.dataCentre(),
                 instance.ip(),
                 instance.labels());
+        return ReadingApplication.assign(ofOwner, instance.application());
     }
 
     /** Returns this caller with its cluster and data center spelled as among these overlays. An exact match takes precedence. */

@@ -193,7 +193,12 @@ final class ApolloConfigRoutes implements Routes {
         ListedInstance listed =
                 instances.recordPoll(client.caller(), instances.addOmittedLabels(client.instance()), request.address());
         listed.addFiles(files);
-        CompletableFuture<Map<String, Long>> poll = NotificationPoll.start(polls, client, known);
+        CompletableFuture<Map<String, Long>> poll = NotificationPoll.start(polls, client, known, (file, waiting) -> {
+            ListedInstance reader = instances.recordPoll(
+                    client.caller(), instances.addOmittedLabels(client.as(file.application())), request.address());
+            reader.addFiles(Set.of(file.file()));
+            instances.recordLongPoll(reader, waiting);
+        });
         instances.recordLongPoll(listed, poll);
         return request.whileConnected(poll, Map.of())
                 .thenApply(changed ->

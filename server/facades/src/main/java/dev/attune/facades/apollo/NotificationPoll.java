@@ -33,15 +33,24 @@ final class NotificationPoll {
     private final Vertx vertx;
     private final ApolloCaller client;
     private final int asked;
+    private final PublicFileListener listener;
     private final CompletableFuture<Map<String, Long>> answer = new CompletableFuture<>();
     // Guarded by this.
     private final Map<String, Long> changed = new TreeMap<>();
 
-    private NotificationPoll(Namespaces namespaces, Vertx vertx, ApolloCaller client, int asked) {
+    private NotificationPoll(
+            Namespaces namespaces, Vertx vertx, ApolloCaller client, int asked, PublicFileListener listener) {
+        this.listener = listener;
         this.asked = asked;
         this.namespaces = namespaces;
         this.vertx = vertx;
         this.client = client;
+    }
+
+    /** Receives each file of another application that a poll waits for. Called on any thread; must not block. */
+    @FunctionalInterface
+    interface PublicFileListener {
+        void onWait(Coordinate file, CompletableFuture<?> poll);
     }
 
     /** The dependencies that all polls share. */
@@ -53,12 +62,12 @@ final class NotificationPoll {
      * @param known the last revision that the client was notified of, by namespace; -1 for none
      */
     static CompletableFuture<Map<String, Long>> start(
-            Dependencies given, ApolloCaller client, Map<String, Long> known) {
+            Dependencies given, ApolloCaller client, Map<String, Long> known, PublicFileListener listener) {
         Reservation held = given.streams()
                 .memory()
                 .subscriptions()
                 .reserve(known.size() * NAMESPACE_BYTES + HeapSizes.estimate(known.keySet()));
-        NotificationPoll poll = new NotificationPoll(given.namespaces(), given.vertx(), client, known.size());
+        NotificationPoll poll = new NotificationPoll(given.namespaces(), given.vertx(), client, known.size(), listener);
         long timer =
                 given.vertx().setTimer(Math.max(1, given.hold().toMillis()), late -> poll.answer.complete(Map.of()));
         // The poll ends when the caller loses its permissions or the node stops. The client then polls again.
@@ -81,6 +90,8 @@ final class NotificationPoll {
                     if (known > 0 && sources.settingsRevision() > known) changed(namespace, sources.settingsRevision());
                     List<Coordinate> followed = new ArrayList<>(sources.files());
                     String application = client.instance().application();
+                    for (Coordinate each : followed)
+                        if (!each.application().equals(application)) listener.onWait(each, answer);
                     // The application's own file may be created, or may have been deleted since the last poll.
                     if (followed.stream().noneMatch(each -> each.application().equals(application)))
                         followed.add(new Coordinate(

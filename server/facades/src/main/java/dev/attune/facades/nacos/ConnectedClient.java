@@ -158,6 +158,8 @@ final class ConnectedClient implements GrpcMethod.Inbound {
                 one.has(md5);
                 asked.add(one);
             });
+            ServiceName service = ServiceName.of(client, listens.keySet());
+            listed.forEach((spec, entry) -> entry.assignTo(service.orElse(spec.application())));
         }
         return CompletableFuture.allOf(asked.stream().map(each -> each.known).toArray(CompletableFuture[]::new))
                 .completeOnTimeout(null, LOAD_MILLIS_MAX, TimeUnit.MILLISECONDS)

@@ -55,10 +55,11 @@ final class LongPolls {
         List<Runnable> open = new ArrayList<>();
         Set<ListedInstance> polling = new LinkedHashSet<>();
         open.add(memory.reserve(has.size() * LISTEN_BYTES + HeapSizes.estimate(has.values()))::close);
+        ServiceName service = ServiceName.of(client, has.keySet());
         try {
             has.forEach((key, md5) -> {
                 Coordinate file = places.file(key);
-                ListedInstance listed = clients.recordPoll(caller, client.instance(file), peer);
+                ListedInstance listed = clients.recordPoll(caller, service.assignTo(client.instance(file)), peer);
                 polling.add(listed);
                 PolledConfig one = new PolledConfig(poll, key, md5, file.file(), listed);
                 try {

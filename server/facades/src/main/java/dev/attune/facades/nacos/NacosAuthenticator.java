@@ -60,6 +60,9 @@ final class NacosAuthenticator {
                 .orElse("");
         return new NacosCaller(ClientIdentity.of(request).address(), Map.of())
                 .with("client", version)
+                .with(
+                        NacosCaller.APPLICATION_LABEL,
+                        request.header("Client-AppName").orElse(""))
                 .with("tag", request.header(TAG).orElse(""));
     }
 }

@@ -1,5 +1,6 @@
 package dev.attune.facades.nacos;
 
+import dev.attune.config.release.ReadingApplication;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import java.util.Map;
@@ -16,6 +17,9 @@ record NacosCaller(String address, Map<String, String> labels) {
     /** A client with no address and no labels of its own. */
     static final NacosCaller ANYBODY = new NacosCaller("", Map.of());
 
+    /** The label with the client's {@code project.name}. */
+    static final String APPLICATION_LABEL = "AppName";
+
     private static final Pattern ADDRESS = Pattern.compile("[0-9A-Fa-f.:]+");
     private static final int ADDRESS_LENGTH_MAX = 64;
 
@@ -27,7 +31,7 @@ record NacosCaller(String address, Map<String, String> labels) {
             boolean fits = !name.isEmpty()
                     && name.length() <= InstanceSpec.LABEL_LENGTH_MAX
                     && value.length() <= InstanceSpec.LABEL_LENGTH_MAX;
-            if (fits && kept.size() < InstanceSpec.LABELS_MAX - 1) kept.put(name, value);
+            if (fits && kept.size() < InstanceSpec.LABELS_MAX - 2) kept.put(name, value);
         });
         kept.put("protocol", "nacos");
         labels = Map.copyOf(kept);
@@ -44,7 +48,7 @@ record NacosCaller(String address, Map<String, String> labels) {
     /** This client as an instance of the application that a file belongs to. */
     InstanceSpec instance(Coordinate file) {
         String id = ADDRESS.matcher(address).matches() && !address.contains("..") ? "nacos:" + address : "nacos";
-        return new InstanceSpec(
-                id, file.environment(), file.application(), Coordinate.DEFAULT_CLUSTER, "", address, labels);
+        return ReadingApplication.clear(new InstanceSpec(
+                id, file.environment(), file.application(), Coordinate.DEFAULT_CLUSTER, "", address, labels));
     }
 }

@@ -12,7 +12,7 @@ import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.flags.Bucketing;
 import dev.attune.model.flags.FlagEvaluation;
-import dev.attune.services.instances.FlagUseRecorder;
+import dev.attune.services.instances.FileUseRecorder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -98,7 +98,7 @@ final class FlagFiles {
     }
 
     private InstanceSpec instance(FlagCaller caller, FlagSelector.Source source) {
-        return caller.identity().toInstance(FlagUseRecorder.REMOTE_CLIENT, options.environment, source.application());
+        return caller.identity().toInstance(FileUseRecorder.REMOTE_CLIENT, options.environment, source.application());
     }
 
     /** Starts a watch and returns the action that ends it. */

@@ -3,6 +3,7 @@ package dev.attune.facades.spring;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.attune.access.Permission;
+import dev.attune.config.release.ReadingApplication;
 import dev.attune.config.resolve.ExpansionLimit;
 import dev.attune.facades.ClientIdentity;
 import dev.attune.facades.ListedInstance;
@@ -100,8 +101,10 @@ final class EnvironmentRoutes implements Routes {
         if (revision == 0 && !CURRENT.contains(label))
             throw noSuchLabel(label, "expected: main, master, none, or r and a revision");
         ClientIdentity client = ClientIdentity.of(request);
-        List<InstanceSpec> identities = PropertySources.listApplications(names).stream()
+        List<String> applications = PropertySources.listApplications(names);
+        List<InstanceSpec> identities = applications.stream()
                 .map(each -> client.toInstance("spring-config", environment, each))
+                .map(each -> ReadingApplication.assign(each, applications.getFirst()))
                 .toList();
         return sources.of(request.principal(), identities, profiles, revision)
                 .exceptionally(failure -> {

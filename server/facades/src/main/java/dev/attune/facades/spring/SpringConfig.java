@@ -25,7 +25,7 @@ import java.util.TreeMap;
 /** The compatibility API for Spring Cloud Config clients. */
 public final class SpringConfig implements ForeignProtocol {
     /** Clients send requests only at startup and on refresh, and do not report when they stop. */
-    private static final Duration INSTANCE_EXPIRY = Duration.ofMinutes(10);
+    private static final Duration INSTANCE_EXPIRY = Duration.ofDays(1);
 
     private static final String BASIC = "Basic ";
     private static final String BOOLEANS = "booleans";

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Any;
 import dev.attune.config.release.GrayDraft;
+import dev.attune.config.release.ReadingApplication;
 import dev.attune.facades.RunningFacade;
 import dev.attune.facades.nacos.wire.Metadata;
 import dev.attune.facades.nacos.wire.Payload;
@@ -169,6 +170,20 @@ final class NacosGrpcTest {
         listen("");
 
         assertThat(nacos.listening).extracting(InstanceSpec::application).containsExactly("orders");
+    }
+
+    @Test
+    void clientOfTheDefaultGroup_belongsToTheServiceOfItsOwnDataId() throws Exception {
+        connect();
+
+        for (String dataId : List.of("common.yml", "billing.yml")) {
+            ObjectNode body = Json.object().put("listen", true);
+            body.putArray("configListenContexts")
+                    .add(names(new ConfigKey(dataId, "DEFAULT_GROUP", "")).put("md5", ""));
+            ask("ConfigBatchListenRequest", body);
+        }
+
+        assertThat(nacos.listening).extracting(ReadingApplication::of).containsExactly("billing");
     }
 
     @Test

@@ -3,16 +3,20 @@ package dev.attune.server.node;
 import dev.attune.access.Principal;
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
+import dev.attune.config.release.ReadingApplication;
 import dev.attune.http.Authorizer;
+import dev.attune.model.config.Coordinate;
 import dev.attune.services.auth.TokenProblems;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.instances.InstanceDirectory;
+import dev.attune.services.instances.InstanceQuery;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.problems.DatedProblem;
 import dev.attune.services.problems.ProblemMonitor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Tells the write path which instances are connected, and which are refused. */
@@ -32,6 +36,26 @@ record ClusterInstanceReader(
                     && each.problem().scope().environment().equals(environment))
                 applications.addAll(each.problem().scope().applications());
         return applications;
+    }
+
+    @Override
+    public boolean mayHaveRefreshing(String environment) {
+        return facades.stream()
+                .anyMatch(each -> each.protocol().name().equals(ReadingApplication.REFRESHING_PROTOCOL)
+                        && each.protocol().servesFiles(each.settings(), environment));
+    }
+
+    @Override
+    public long countRefreshing(List<Coordinate> files) {
+        var readers = InstanceDirectory.Selection.of(files.getFirst().environment(), "")
+                .onlyAffectedBy(files);
+        return Futures.await(directory.query(readers, new InstanceQuery.Ids(), ReadLevel.STALE)).value().stream()
+                .flatMap(part -> part.result().silent().entrySet().stream())
+                .flatMap(each -> each.getValue().stream()
+                        .filter(ReadingApplication::needsRefresh)
+                        .map(id -> Map.entry(each.getKey(), id)))
+                .distinct()
+                .count();
     }
 
     @Override

@@ -10,7 +10,7 @@ import dev.attune.services.bake.OpenHarm;
 import dev.attune.services.changes.HeldSchedules;
 import dev.attune.services.flags.FlagFinding;
 import dev.attune.services.instances.DeniedSecretMonitor;
-import dev.attune.services.instances.FlagUseRecorder;
+import dev.attune.services.instances.FileUseRecorder;
 import dev.attune.services.instances.Instances;
 import dev.attune.services.instances.LaggingInstances;
 import dev.attune.services.instances.OverdueRestarts;
@@ -129,7 +129,7 @@ final class ProblemWiring {
                 "token-departures",
                 () -> instances.drainDepartures(use -> tokens.recordDeparture(use, clock.millis())));
         everyNode.every(
-                FlagUseRecorder.ROUND_SECONDS, "flag-uses", new FlagUseRecorder(store, instances, clock)::runRound);
+                FileUseRecorder.ROUND_SECONDS, "file-uses", new FileUseRecorder(store, instances, clock)::runRound);
         PlaintextCredentials credentials = new PlaintextCredentials(store);
         shared.add("credentials", credentials);
         everyNode.every(ROUND_SECONDS, "plaintext-credentials", credentials::runRound);

@@ -22,6 +22,11 @@ public interface TrafficSource {
     /** Returns the applications that have connected instances. */
     List<InstanceScope> listConnected();
 
+    /** Returns how many instances of an application get a write or an undo only when they refresh. */
+    default long countRefreshing(InstanceScope application) {
+        return 0;
+    }
+
     /** Returns whether an application sends nothing, so that its traffic would be read from Prometheus. */
     default boolean isImported(InstanceScope application, long nowMillis) {
         return false;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.util.StdConverter;
 import dev.attune.api.ApiValues;
 import dev.attune.api.overview.HarmList;
 import dev.attune.api.rollouts.IntentAdvice;
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
@@ -145,12 +146,14 @@ public record HarmReport(
             sentences.add("To read the error, run attune metrics templates " + name + ".");
         if (state == State.RECOVERED && !suspects.isEmpty() && !isCleared())
             sentences.add("It was worse since " + describe(suspects) + ": " + harm.describe() + ".");
-        if (state == State.UNDONE) sentences.add(describeUndo() + " Attune reports whether the application recovers.");
+        boolean awaitsRefresh = remark.startsWith(ProtectedWrites.MUST_REFRESH);
+        if (state == State.UNDONE)
+            sentences.add(describeUndo() + (awaitsRefresh ? "" : " Attune reports whether the application recovers."));
         listAll()
                 .filter(Suspect::cleared)
                 .forEach(each -> sentences.add(
                         "Write " + each.write + " was probably not the cause, because the harm outlasted its undo."));
-        if (state == State.NOT_RECOVERED)
+        if (state == State.NOT_RECOVERED && !awaitsRefresh)
             sentences.add(
                     isCleared()
                             ? "If no other cause is found, a restart may help."

@@ -1,6 +1,7 @@
 package dev.attune.services.delivery;
 
 import dev.attune.config.release.Pointer;
+import dev.attune.config.release.ReadingApplication;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.services.concurrent.Futures;
@@ -9,6 +10,7 @@ import dev.attune.services.instances.ConnectedReaders;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstanceQuery;
 import dev.attune.services.keyspace.StoreView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,11 +18,12 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the applications that use the files of a write. Thread-safe; blocks. */
 record AffectedApplications(InstanceDirectory instances) {
 
-    /** Asks the other nodes only about files that reach other applications. The owner of such a file counts only if it has instances. */
+    /** The owner of a file that reaches other applications counts only if it has instances. */
     SortedSet<String> listUsers(StoreView view, List<FileSnapshot> files) {
         SortedSet<String> users = listConnected(
                 view,
@@ -28,9 +31,22 @@ record AffectedApplications(InstanceDirectory instances) {
                         .filter(FileSnapshot::reachesOthers)
                         .map(FileSnapshot::file)
                         .toList());
+        Map<String, List<Coordinate>> owned = new TreeMap<>();
         for (FileSnapshot each : files)
-            if (!each.reachesOthers()) users.add(each.file().application());
+            if (!each.reachesOthers())
+                owned.computeIfAbsent(each.file().application(), none -> new ArrayList<>())
+                        .add(each.file());
+        owned.values().forEach(each -> users.addAll(listOwnReaders(view, each)));
         return users;
+    }
+
+    /** Returns the readers of private files of one application. That is their owner, unless it is a Nacos group or Spring's shared application. */
+    SortedSet<String> listOwnReaders(StoreView view, List<Coordinate> files) {
+        String owner = files.getFirst().application();
+        SortedSet<String> readers =
+                new TreeSet<>(listReaders(view, owner, files).keySet());
+        if (readers.isEmpty()) readers.add(owner);
+        return readers;
     }
 
     /** Returns the applications whose connected instances get one of the files. */
@@ -44,14 +60,18 @@ record AffectedApplications(InstanceDirectory instances) {
         Map<String, ConnectedReaders> selected = new TreeMap<>(all);
         selected.replaceAll((application, readers) -> {
             if (readers.listening().isEmpty()) return readers;
-            Set<String> changed =
-                    Futures.await(instances.list(file.file().environment(), application, view.level())).value().stream()
-                            .map(each -> each.spec().toSpec())
-                            .filter(each ->
-                                    next.releaseFor(each) != file.present().releaseFor(each))
-                            .map(InstanceSpec::id)
-                            .filter(readers.listening()::contains)
-                            .collect(Collectors.toSet());
+            Set<String> changed = Stream.of(application, file.file().application())
+                    .distinct()
+                    .flatMap(each ->
+                            Futures.await(instances.list(file.file().environment(), each, view.level()))
+                                    .value()
+                                    .stream())
+                    .map(each -> each.spec().toSpec())
+                    .filter(each -> ReadingApplication.of(each).equals(application))
+                    .filter(each -> next.releaseFor(each) != file.present().releaseFor(each))
+                    .map(InstanceSpec::id)
+                    .filter(readers.listening()::contains)
+                    .collect(Collectors.toSet());
             return new ConnectedReaders(readers.voters(), changed, readers.others());
         });
         return selected;
@@ -59,10 +79,14 @@ record AffectedApplications(InstanceDirectory instances) {
 
     /** Returns the connected instances that get one of the files, by application. */
     Map<String, ConnectedReaders> listReaders(StoreView view, List<Coordinate> files) {
+        return listReaders(view, "", files);
+    }
+
+    private Map<String, ConnectedReaders> listReaders(StoreView view, String owner, List<Coordinate> files) {
         if (files.isEmpty()) return Map.of();
         view.beforeWaiting();
-        var affected =
-                InstanceDirectory.Selection.of(files.get(0).environment(), "").onlyAffectedBy(files);
+        var affected = InstanceDirectory.Selection.of(files.get(0).environment(), owner)
+                .onlyAffectedBy(files);
         return ConnectedReaders.of(Futures.await(instances.query(affected, new InstanceQuery.Ids(), view.level()))
                 .value());
     }

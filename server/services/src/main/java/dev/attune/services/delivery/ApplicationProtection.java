@@ -1,11 +1,13 @@
 package dev.attune.services.delivery;
 
+import dev.attune.config.release.ReadingApplication;
 import dev.attune.health.canary.Visibility;
 import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.instances.ConnectedReaders;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides what the protection gives an application: a canary, only the bake time, or nothing. The list of rules and each write ask this class, so
@@ -26,9 +28,9 @@ public record ApplicationProtection(TrafficSurvey.Application traffic, Connected
 
     /** Says what the application gets, and what is missing. */
     public String describe() {
-        if (readers.count() == 0) return "it has no connected instance; applications that import its files test them";
+        if (readers.count() == 0) return "it has no connected instance";
         Optional<String> gap = findGap();
-        if (gap.isPresent()) return (isWatched() ? "only the bake time: it " : "it ") + gap.get();
+        if (gap.isPresent()) return (isWatched() ? "only the bake time: it " : "it ") + gap.get() + describeUndo();
         if (senders().hasOnlyLog())
             return "a canary and the bake time, which so far see only its log (needed to see failures: metrics of its work, as from Actuator)";
         return readers.needsListeners()
@@ -36,26 +38,40 @@ public record ApplicationProtection(TrafficSurvey.Application traffic, Connected
                 : "a canary and the bake time";
     }
 
+    private String describeUndo() {
+        return senders().matched().stream().anyMatch(ReadingApplication::needsRefresh)
+                ? "; an undo reaches its Spring Cloud Config clients only when they refresh"
+                : "";
+    }
+
     /** Returns why the application gets no canary, as the end of a sentence about it. */
     Optional<String> findGap() {
         if (readers.count() == 0) return Optional.of("has no connected instance");
+        return join(Stream.concat(findInstanceGap(readers).stream(), listMetricGaps()));
+    }
+
+    private Stream<String> listMetricGaps() {
         if (!senders().outage().isEmpty())
-            return Optional.of("cannot be judged at present: " + senders().outage());
+            return Stream.of("cannot be judged at present: " + senders().outage());
         if (traffic.visibility() == Visibility.NO_REPORTS)
-            return describeStrangers().or(() -> Optional.of(describeMissingMetrics()));
-        return findInstanceGap(readers)
-                .or(this::findUnmatched)
-                .or(() -> Optional.of(traffic.visibility().describeGap())
-                        .filter(any -> traffic.visibility() != Visibility.CANARY));
+            return Stream.of(describeStrangers().orElseGet(this::describeMissingMetrics));
+        return Stream.concat(
+                findUnmatched().stream(),
+                Stream.of(traffic.visibility().describeGap()).filter(_ -> traffic.visibility() != Visibility.CANARY));
     }
 
     /** Returns why these instances rule out a canary, whatever their metrics are. */
     static Optional<String> findInstanceGap(ConnectedReaders readers) {
         if (readers.voters() + readers.listening().size() >= ConnectedReaders.COMPARED_MIN) return Optional.empty();
-        return Optional.of(
-                readers.others() == 0 || readers.count() == 1
-                        ? "has only one instance"
-                        : "has clients that only observe, or read at their start or on a refresh (needed: two instances that vote or listen for changes)");
+        return join(Stream.concat(
+                Stream.of("has only one instance").filter(_ -> readers.count() <= 1),
+                Stream.of(
+                                "has clients that only observe, or read at their start or on a refresh (needed: two instances that vote or listen for changes)")
+                        .filter(_ -> readers.others() > 0)));
+    }
+
+    private static Optional<String> join(Stream<String> gaps) {
+        return gaps.reduce((first, next) -> first + ", and " + next);
     }
 
     private String describeMissingMetrics() {

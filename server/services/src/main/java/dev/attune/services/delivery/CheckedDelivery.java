@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
@@ -328,12 +329,20 @@ public final class CheckedDelivery implements InstanceDelivery {
 
     private CanaryChoice readTraffic(StoreView view, ReleaseGate.AdmittedPlan plan) {
         view.beforeWaiting();
-        return new CanaryChoice(survey.get().run(findScope(plan.files())).orElse(null));
+        return new CanaryChoice(survey.get().run(findReaders(view, plan)).orElse(null));
+    }
+
+    /** Returns the scope of the applications whose traffic judges a write. */
+    private InstanceScope findReaders(StoreView view, ReleaseGate.AdmittedPlan plan) {
+        InstanceScope scope = findScope(plan.files());
+        if (scope.application().isEmpty()) return scope;
+        SortedSet<String> readers = canaries.applications().listOwnReaders(view, listFiles(plan));
+        return new InstanceScope(scope.environment(), readers.size() == 1 ? readers.first() : "");
     }
 
     private Optional<String> findTrafficGap(StoreView view, ReleaseGate.AdmittedPlan plan, CanaryChoice choice) {
         if (choice.hasCandidate()) return Optional.empty();
-        String application = findScope(plan.files()).application();
+        String application = findReaders(view, plan).application();
         if (application.isEmpty()) return Optional.of("no application has enough instances and requests");
         Map<String, ConnectedReaders> readers = canaries.applications().listReaders(view, listFiles(plan));
         return Optional.of(

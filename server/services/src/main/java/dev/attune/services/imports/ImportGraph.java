@@ -1,6 +1,6 @@
 package dev.attune.services.imports;
 
-import dev.attune.config.instance.FlagUse;
+import dev.attune.config.instance.FileUse;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
@@ -8,7 +8,6 @@ import dev.attune.config.release.StoredRelease;
 import dev.attune.config.resolve.FileName;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.config.FlagSources;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.services.keyspace.StoreView;
@@ -90,21 +89,22 @@ public final class ImportGraph {
         return used;
     }
 
-    /** Like {@link #findUsedBy}, but with the feature flags of other applications that the application or its token reads. */
+    /** Like {@link #findUsedBy}, but with the files that the application or its token reads without importing them. */
     public Map<Coordinate, Pointer> findReadBy(
             String application, BiFunction<Coordinate, Pointer, Collection<Long>> releases) {
         Map<Coordinate, Pointer> read = findUsedBy(application, releases);
-        for (String owner : listFlagOwners(application))
-            files(owner).forEach((file, pointer) -> {
-                if (file.file().equals(FlagSources.FILE)) read.put(file, pointer);
+        for (FileName name : listRecordedUses(application))
+            files(name.application()).forEach((file, pointer) -> {
+                if (file.file().equals(name.file())) read.put(file, pointer);
             });
         return read;
     }
 
-    /** Returns the applications whose feature flags an application or its token reads. */
-    public Set<String> listFlagOwners(String application) {
-        return view.range(FlagUse.range(new InstanceScope(environment, application))).stream()
-                .map(each -> FlagUse.Stored.decode(each).use().owner())
+    /** Returns the files that an application or its token reads without importing them. */
+    public Set<FileName> listRecordedUses(String application) {
+        return view.range(FileUse.range(new InstanceScope(environment, application))).stream()
+                .map(each -> FileUse.Stored.decode(each).use())
+                .map(each -> new FileName(each.owner(), each.file()))
                 .collect(Collectors.toSet());
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.attune.access.FilePermissions;
 import dev.attune.access.Verb;
 import dev.attune.config.instance.InstanceRecord;
+import dev.attune.config.release.ReadingApplication;
 import dev.attune.model.config.KeyStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -159,13 +160,13 @@ public sealed interface InstanceQuery<R> {
         }
 
         private static void add(InstanceRecord instance, Map<String, List<String>> ids) {
-            ids.computeIfAbsent(instance.spec().application(), absent -> new ArrayList<>())
+            ids.computeIfAbsent(instance.spec().findReader(), absent -> new ArrayList<>())
                     .add(instance.spec().id());
         }
     }
 
     /**
-     * The ids of the instances that vote in rollouts, and of the others, by application.
+     * The ids of the instances that vote in rollouts, and of the others, by {@link ReadingApplication}.
      *
      * @param listening those of the others that get each release at once
      */
@@ -184,6 +185,7 @@ public sealed interface InstanceQuery<R> {
             // Instances with equal states share one map of them.
             IdentityHashMap<Map<String, InstanceRecord.State>, Map<String, Long>> releases = new IdentityHashMap<>();
             return instances.stream()
+                    .filter(each -> each.spec().findReader().equals(each.spec().application()))
                     .map(each -> new Sender(
                             each.spec().id(),
                             each.spec().ip(),

@@ -2,6 +2,7 @@ package dev.attune.services.instances;
 
 import dev.attune.access.Principal;
 import dev.attune.config.instance.InstanceRecord;
+import dev.attune.config.release.ReadingApplication;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.session.ClientFrame;
@@ -46,6 +47,11 @@ public interface InstanceRegistry {
     /** Registers a subscriber whose connection comes from {@code peer}. */
     default Entry follows(Principal caller, InstanceSpec spec, Set<String> files, String peer) {
         return follows(caller, spec, files);
+    }
+
+    /** Registers a client of a compatibility API, which may belong to another {@link ReadingApplication} than its files. */
+    default Entry followsFor(Principal caller, InstanceSpec spec, Set<String> files, String peer) {
+        return follows(caller, spec, files, peer);
     }
 
     /** A subscription of an instance. */

@@ -1,8 +1,10 @@
 package dev.attune.services.instances;
 
 import dev.attune.access.Principal;
+import dev.attune.access.Verb;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
+import dev.attune.config.release.ReadingApplication;
 import dev.attune.http.memory.HeapSizes;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.config.ConfigUpdate;
@@ -12,6 +14,7 @@ import dev.attune.model.config.KeyReport;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.services.auth.TokenUse;
+import dev.attune.services.subscribe.Follower;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -117,28 +120,62 @@ public final class Instances implements InstanceRegistry {
 
     @Override
     public Entry joined(Principal caller, InstanceSpec spec, Set<String> files, boolean votes) {
-        return add(caller, spec, files, votes, false, "");
+        return joined(caller, spec, files, votes, "");
     }
 
     @Override
     public Entry follows(Principal caller, InstanceSpec spec, Set<String> files) {
-        return add(caller, spec, files, false, true, "");
+        return follows(caller, spec, files, "");
     }
 
     @Override
     public Entry joined(Principal caller, InstanceSpec spec, Set<String> files, boolean votes, String peer) {
-        return add(caller, spec, files, votes, false, peer);
+        return add(caller, ReadingApplication.clear(spec), files, votes, false, peer);
     }
 
     @Override
     public Entry follows(Principal caller, InstanceSpec spec, Set<String> files, String peer) {
-        return add(caller, spec, files, false, true, peer);
+        return add(caller, ReadingApplication.clear(spec), files, false, true, peer);
     }
 
-    private Entry add(
+    @Override
+    public Entry followsFor(Principal caller, InstanceSpec spec, Set<String> files, String peer) {
+        Live live = add(caller, spec, files, false, true, peer);
+        String reader = ReadingApplication.of(spec);
+        if (ReadingApplication.isInferred(spec.id()) && !reader.equals(spec.application()))
+            live.setTwin(addTwin(caller, spec, reader, files, peer));
+        return live;
+    }
+
+    /**
+     * Lists a client in an application of which it reads no file. Without the permission to read that, it keeps only an address that its
+     * connection confirms, or it could present any service's metrics as its own.
+     */
+    private Live addTwin(Principal caller, InstanceSpec spec, String reader, Set<String> files, String peer) {
+        boolean isConfirmed =
+                spec.ip().equals(peer) || caller.rights().allows(Verb.READ, spec.environment(), reader, "");
+        InstanceSpec own = new InstanceSpec(
+                spec.id(),
+                spec.environment(),
+                reader,
+                spec.cluster(),
+                spec.dataCentre(),
+                isConfirmed ? spec.ip() : "",
+                Map.of());
+        Set<String> addresses = new TreeSet<>();
+        files.forEach(each -> addresses.add(spec.application() + "/" + each));
+        return list(caller, own, addresses, false, true, peer);
+    }
+
+    private Live add(
             Principal caller, InstanceSpec asked, Set<String> files, boolean votes, boolean follower, String peer) {
         InstanceSpec spec = caller.limitFlags(asked);
         caller.requireReadable(spec.environment(), spec.application(), files);
+        return list(caller, spec, files, votes, follower, peer);
+    }
+
+    private Live list(
+            Principal caller, InstanceSpec spec, Set<String> files, boolean votes, boolean follower, String peer) {
         InstanceRecord record = new InstanceRecord(
                 InstanceRecord.Spec.of(spec),
                 node,
@@ -310,6 +347,8 @@ public final class Instances implements InstanceRegistry {
         private final TokenUse use;
         private volatile InstanceRecord record;
         private volatile LongPredicate responder = any -> false;
+        // The same client in its own application, if it is not listed there otherwise.
+        private Follower twin = Follower.NOBODY;
         private boolean gone;
 
         Live(Application application, long connection, InstanceRecord record, Principal caller, InstanceSpec spec) {
@@ -324,6 +363,10 @@ public final class Instances implements InstanceRegistry {
 
         synchronized void publish(Change change) {
             if (!gone) for (Listener each : listeners) each.changed(change, application.scope, connection, record);
+        }
+
+        synchronized void setTwin(Follower other) {
+            twin = other;
         }
 
         private void update(InstanceRecord next) {
@@ -355,6 +398,7 @@ public final class Instances implements InstanceRegistry {
         @Override
         public synchronized void setListening(boolean listening) {
             if (!gone) update(record.withListening(listening));
+            twin.setListening(listening);
         }
 
         @Override
@@ -408,6 +452,7 @@ public final class Instances implements InstanceRegistry {
         @Override
         public synchronized void left() {
             if (gone) return;
+            twin.left();
             unregister(this);
             publish(Change.LEFT);
             gone = true;

@@ -64,6 +64,8 @@ public final class WriteChecks {
         run(() ->
                 note(transactions.read(ReadLevel.atLeast(revision), view -> effects.list(view, write, MESSAGES_MAX))));
         run(() -> checkRollback(write.plan()));
+        run(() -> effects.noteRefreshing(
+                write.writes().moves().stream().map(PlannedWrites.Move::file).toList()));
     }
 
     /** Returns false if {@link #runAfterCommit} would find nothing, as for most whole contents. */
@@ -85,6 +87,7 @@ public final class WriteChecks {
         List<FileMove> moves = rollout.plan().files();
         run(() -> note(
                 transactions.read(ReadLevel.LINEARIZABLE, view -> effects.list(view, moves, List.of(), MESSAGES_MAX))));
+        run(() -> effects.noteRefreshing(moves.stream().map(FileMove::file).toList()));
     }
 
     /** Notes what the author of a rollback must know. Clients get that with the delivery of an undo, and otherwise apart from it. */

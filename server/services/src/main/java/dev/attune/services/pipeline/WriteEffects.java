@@ -1,10 +1,12 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.GrayRule;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
@@ -44,11 +46,19 @@ final class WriteEffects {
 
     /** Returns false if a write of this file can have no effects. It costs two local reads. */
     boolean mayHaveAny(FileSnapshot before) {
-        if (!instances.listRefused(before.file().environment()).isEmpty()) return true;
+        String environment = before.file().environment();
+        if (!instances.listRefused(environment).isEmpty() || instances.mayHaveRefreshing(environment)) return true;
         return before.current() > 0
                 && (!before.present().gray().isEmpty()
                         || PolicyFiles.hasPolicyFiles(before.view(), before.file())
                         || !new Overlays().find(before).isEmpty());
+    }
+
+    /** Tells the writer of the clients that will not get these files until they ask. */
+    void noteRefreshing(List<Coordinate> files) {
+        if (files.isEmpty() || !instances.mayHaveRefreshing(files.getFirst().environment())) return;
+        long count = instances.countRefreshing(files);
+        if (count > 0) RequestWarnings.addDeliveryNote(ProtectedWrites.describeRefresh(count));
     }
 
     List<CodedWarning> list(StoreView view, PreparedWrite write, int enough) {

@@ -3,6 +3,7 @@ package dev.attune.services.policies;
 import dev.attune.access.Principal;
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
+import dev.attune.model.config.Coordinate;
 import dev.attune.services.keyspace.ReadLevel;
 import java.util.List;
 
@@ -18,6 +19,16 @@ public interface InstanceReader {
     /** Returns the applications whose instances were refused because of their token, a few seconds ago. Does not block. */
     default List<String> listRefused(String environment) {
         return List.of();
+    }
+
+    /** Returns how many readers of some files of one environment get a release only when they refresh. */
+    default long countRefreshing(List<Coordinate> files) {
+        return 0;
+    }
+
+    /** Returns false if {@link #countRefreshing} can find none in an environment. Does not block. */
+    default boolean mayHaveRefreshing(String environment) {
+        return false;
     }
 
     /** Returns the anonymous tokens of this node's compatibility APIs that serve the secrets of an environment. */

@@ -76,6 +76,6 @@ final class OverriddenInstances {
     }
 
     private static InstanceRef toRef(InstanceRecord instance) {
-        return new InstanceRef(instance.spec().application(), instance.spec().id());
+        return new InstanceRef(instance.spec().findReader(), instance.spec().id());
     }
 }

@@ -6,6 +6,7 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.Promotion;
+import dev.attune.config.release.ReadingApplication;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.StoredRelease;
@@ -318,11 +319,21 @@ final class TransitionWriter {
     private static Cohort drawCohort(RolloutRecord next, PointerMove move, Set<InstanceRef> silent, Cohort before) {
         Cohort cohort =
                 Cohort.of(Stream.concat(move.cohort().stream(), SilentCanaries.draw(next, silent, before).stream())
-                        .map(each -> new Cohort.Named(each.application(), each.id()))
+                        .flatMap(each -> listNames(next, each))
                         .toList());
         StagedTxn.requireSize(
                 (long) Long.BYTES * cohort.size() * next.plan().files().size());
         return cohort;
+    }
+
+    /** A Nacos client reads a file as an instance of the file's group. */
+    private static Stream<Cohort.Named> listNames(RolloutRecord rollout, InstanceRef instance) {
+        Stream<String> groups = ReadingApplication.isInferred(instance.id())
+                ? rollout.plan().files().stream().map(each -> each.file().application())
+                : Stream.empty();
+        return Stream.concat(Stream.of(instance.application()), groups)
+                .distinct()
+                .map(each -> new Cohort.Named(each, instance.id()));
     }
 
     /** Returns the pointer states of a rollout's files, from this node's state. */

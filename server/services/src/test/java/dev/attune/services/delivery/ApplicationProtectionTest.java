@@ -34,6 +34,24 @@ final class ApplicationProtectionTest {
     }
 
     @Test
+    void everythingThatIsMissing_isNamed() {
+        assertThat(describe(VOTERS.withVoters(1), Visibility.NO_REPORTS, Senders.UNKNOWN))
+                .startsWith("it has only one instance, and reports no metrics");
+        assertThat(describe(VOTERS.withVoters(1), Visibility.FEW_REQUESTS, match(Set.of("a"))))
+                .endsWith("has only one instance, and has too few requests for a canary");
+        assertThat(describe(new ConnectedReaders(0, Set.of(), 1), Visibility.NO_REPORTS, importNothing("it is down")))
+                .contains("has only one instance", "read at their start", "it is down");
+    }
+
+    @Test
+    void clientsThatMustRefresh_getNoPromiseOfAnUndo() {
+        Application traffic = new Application(2, Visibility.CANARY, match(Set.of("spring-config:a")));
+
+        assertThat(new ApplicationProtection(traffic, new ConnectedReaders(0, Set.of(), 2)).describe())
+                .endsWith("an undo reaches its Spring Cloud Config clients only when they refresh");
+    }
+
+    @Test
     void sendersThatMatchNoInstance_areNamed() {
         for (ConnectedReaders each : List.of(VOTERS, LISTENERS))
             assertThat(describe(each, Visibility.CANARY, match(Set.of(), "ns.pod.app")))

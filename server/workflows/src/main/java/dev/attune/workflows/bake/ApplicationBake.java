@@ -226,6 +226,7 @@ final class ApplicationBake {
         if (bake.isDue(steps.at(nowMillis))) {
 
             Bake.Deaths deaths = readDeaths(view, hasInstances, nowMillis);
+            bake.noteUnreached(context.traffic().countRefreshing(application) > 0);
             bake.noteAlarm(guards.check(view, writes.values(), nowMillis));
             changeBake(nowMillis, log -> bake.check(log, deaths));
         }

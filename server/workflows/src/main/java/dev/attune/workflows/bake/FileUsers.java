@@ -1,7 +1,8 @@
 package dev.attune.workflows.bake;
 
-import dev.attune.config.instance.FlagUse;
+import dev.attune.config.instance.FileUse;
 import dev.attune.config.instance.InstanceScope;
+import dev.attune.config.resolve.FileName;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FlagSources;
@@ -14,10 +15,13 @@ import java.util.Set;
 
 /** Finds the applications of an environment that use a file. An instance serves one view. Not thread-safe; blocks. */
 final class FileUsers {
+    private static final FileName SHARED_FLAGS = new FileName(FlagSources.SHARED_APPLICATION, FlagSources.FILE);
+
     private final StoreView view;
     private final String environment;
     private final ImportGraph graph;
     private final Map<String, Set<Coordinate>> used = new HashMap<>();
+    private final Map<String, Set<FileName>> recorded = new HashMap<>();
 
     FileUsers(StoreView view, String environment) {
         this.view = view;
@@ -25,17 +29,23 @@ final class FileUsers {
         this.graph = new ImportGraph(view, environment);
     }
 
-    /** Returns whether a file is one of the application's, one that it imports, or has flags that it or its token reads. */
+    /** Returns whether a file is one of the application's, one that it imports, or one that it or its token reads. */
     boolean uses(String application, Coordinate file) {
-        return ownsOrImports(application, file)
-                || (file.file().equals(FlagSources.FILE)
-                        && graph.listFlagOwners(application).contains(file.application()));
+        return ownsOrImports(application, file) || isRecorded(application, toName(file));
+    }
+
+    private boolean isRecorded(String application, FileName file) {
+        return recorded.computeIfAbsent(application, graph::listRecordedUses).contains(file);
+    }
+
+    private static FileName toName(Coordinate file) {
+        return new FileName(file.application(), file.file());
     }
 
     /** Like {@link #uses}, but a token that several applications have says nothing about any of them. */
     boolean surelyUses(String application, Coordinate file) {
         if (ownsOrImports(application, file)) return true;
-        List<FlagUse> all = file.file().equals(FlagSources.FILE) ? listUses(file.application()) : List.of();
+        List<FileUse> all = listUses(toName(file));
         return all.stream()
                 .filter(each -> each.reader().equals(application))
                 .anyMatch(each -> each.token().isEmpty() || countReaders(all, each.token()) == 1);
@@ -43,22 +53,23 @@ final class FileUsers {
 
     /** Returns whether the shared flags have changed since a time, and the application may be the unknown holder of a token that reads them. */
     boolean mayHaveNewFlags(String application, long sinceMillis) {
-        if (graph.listFlagOwners(application).contains(FlagSources.SHARED_APPLICATION)) return false;
-        List<FlagUse> all = listUses(FlagSources.SHARED_APPLICATION);
+        if (isRecorded(application, SHARED_FLAGS)) return false;
+        List<FileUse> all = listUses(SHARED_FLAGS);
         return all.stream().anyMatch(each -> countReaders(all, each.token()) == 0)
                 && graph.files(FlagSources.SHARED_APPLICATION).entrySet().stream()
                         .anyMatch(each -> FlagSources.isShared(each.getKey())
                                 && each.getValue().timeMillis() >= sinceMillis);
     }
 
-    private List<FlagUse> listUses(String owner) {
-        return view.range(FlagUse.range(new InstanceScope(environment, ""))).stream()
-                .map(each -> FlagUse.Stored.decode(each).use())
-                .filter(each -> each.owner().equals(owner))
+    private List<FileUse> listUses(FileName file) {
+        return view.range(FileUse.range(new InstanceScope(environment, ""))).stream()
+                .map(each -> FileUse.Stored.decode(each).use())
+                .filter(each ->
+                        each.owner().equals(file.application()) && each.file().equals(file.file()))
                 .toList();
     }
 
-    private static long countReaders(List<FlagUse> all, String token) {
+    private static long countReaders(List<FileUse> all, String token) {
         return all.stream()
                 .filter(each -> each.token().equals(token) && !each.reader().isEmpty())
                 .count();

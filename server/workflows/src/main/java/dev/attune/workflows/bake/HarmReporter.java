@@ -2,6 +2,7 @@ package dev.attune.workflows.bake;
 
 import dev.attune.api.ApiValues;
 import dev.attune.api.overview.HarmList;
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.record.Records;
@@ -141,9 +142,17 @@ final class HarmReporter {
                 before == null ? nowMillis : before.foundMillis(),
                 suspects,
                 others,
-                state == State.UNDONE ? "" : remark,
+                describeRemark(state),
                 draw(found.harm().kind(), nowMillis),
                 announced));
+    }
+
+    private String describeRemark(State state) {
+        long unreached = context.traffic().countRefreshing(application);
+        String own = state == State.UNDONE ? "" : remark;
+        return unreached == 0 || own.contains(ProtectedWrites.MUST_REFRESH)
+                ? own
+                : (ProtectedWrites.describeRefresh(unreached) + " " + own).strip();
     }
 
     private List<Suspect> markCleared(Stream<Suspect> writes) {

@@ -47,7 +47,7 @@ final class ErasurePlanner {
             "emergency",
             "flag-evaluated",
             "flag-harm",
-            "flag-use",
+            "file-use",
             "harm",
             "hiding-rule",
             "launch-crash",

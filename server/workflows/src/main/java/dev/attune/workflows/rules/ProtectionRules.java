@@ -59,9 +59,16 @@ record ProtectionRules(TrafficSurvey survey, InstanceDirectory instances, GuardP
                             "",
                             true,
                             "all applications, present and future; the SDK, clients of other servers, pins and tuning get no test"));
-        } else names.retainAll(Set.of(application));
-        for (String name : names)
-            if (caller.allows(Verb.READ, environment, name, ""))
+        } else {
+            names.addAll(readers.keySet());
+            names.retainAll(Set.of(application));
+        }
+        SharedFileOwners owners = new SharedFileOwners(view, caller, environment);
+        for (String name : names) {
+            if (!caller.allows(Verb.READ, environment, name, "")) continue;
+            Optional<String> shared = readers.containsKey(name) ? Optional.empty() : owners.describe(name);
+            if (shared.isPresent()) entries.add(toEntry(name, true, shared.get()));
+            else
                 entries.add(found.map(all -> new ApplicationProtection(
                                 all.getOrDefault(name, TrafficSurvey.Application.ABSENT),
                                 readers.getOrDefault(name, ConnectedReaders.NONE)))
@@ -71,6 +78,7 @@ record ProtectionRules(TrafficSurvey survey, InstanceDirectory instances, GuardP
                                 name,
                                 true,
                                 "not known yet, because the leader has only just begun to collect metrics")));
+        }
         entries.addAll(listGuards(
                 environment,
                 settings.guards().stream()

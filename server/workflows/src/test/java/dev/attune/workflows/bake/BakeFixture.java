@@ -103,6 +103,7 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
     final Set<String> failing = new HashSet<>();
 
     boolean databaseDown;
+    long refreshing;
     double databaseSeconds;
     final Set<String> connected = new LinkedHashSet<>(List.of("orders"));
     boolean revertsSteps = true;
@@ -336,6 +337,11 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
     @Override
     public List<InstanceScope> listConnected() {
         return connected.stream().map(each -> new InstanceScope("prod", each)).toList();
+    }
+
+    @Override
+    public long countRefreshing(InstanceScope application) {
+        return refreshing;
     }
 
     @Override

@@ -5,13 +5,13 @@ import static dev.attune.workflows.bake.BakeFixture.BO;
 import static dev.attune.workflows.bake.BakeFixture.WHY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.config.instance.FlagUse;
+import dev.attune.config.instance.FileUse;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.services.auth.Callers;
-import dev.attune.services.instances.FlagUseRecorder;
+import dev.attune.services.instances.FileUseRecorder;
 import dev.attune.services.instances.InstanceRegistry;
 import dev.attune.services.instances.Instances;
 import dev.attune.services.keyspace.ReadLevel;
@@ -62,14 +62,14 @@ final class BakeFlagsTest {
 
     private void readRemotely(String token) {
         var client = new InstanceSpec(
-                "openfeature:a", "prod", "flags", "default", "", "", Map.of("client", FlagUseRecorder.REMOTE_CLIENT));
+                "openfeature:a", "prod", "flags", "default", "", "", Map.of("client", FileUseRecorder.REMOTE_CLIENT));
         first.follows(Callers.administrator(token), client, Set.of("flags.json"));
     }
 
     private void pass(int seconds) {
         leader.pass(seconds);
-        new FlagUseRecorder(leader.store, first, leader.clock).runRound();
-        new FlagUseRecorder(leader.store, second, leader.clock).runRound();
+        new FileUseRecorder(leader.store, first, leader.clock).runRound();
+        new FileUseRecorder(leader.store, second, leader.clock).runRound();
     }
 
     private record Writes(long good, long flag) {}
@@ -185,8 +185,8 @@ final class BakeFlagsTest {
         entry.left();
 
         pass(1_800);
-        assertThat(leader.store.range(FlagUse.ALL, ReadLevel.LINEARIZABLE)).hasSize(1);
+        assertThat(leader.store.range(FileUse.ALL, ReadLevel.LINEARIZABLE)).hasSize(1);
         pass(1_900);
-        assertThat(leader.store.range(FlagUse.ALL, ReadLevel.LINEARIZABLE)).isEmpty();
+        assertThat(leader.store.range(FileUse.ALL, ReadLevel.LINEARIZABLE)).isEmpty();
     }
 }

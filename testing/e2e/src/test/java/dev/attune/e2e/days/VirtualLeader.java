@@ -35,7 +35,7 @@ import dev.attune.services.crashes.CrashDetector;
 import dev.attune.services.crashes.LostConnections;
 import dev.attune.services.delivery.CheckedDelivery;
 import dev.attune.services.delivery.ImpatientDelivery;
-import dev.attune.services.instances.FlagUseRecorder;
+import dev.attune.services.instances.FileUseRecorder;
 import dev.attune.services.instances.InstanceAnnouncer;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.InstancePeers;
@@ -156,9 +156,9 @@ final class VirtualLeader implements VotePeers, VoterCensus.Members, PeerChannel
 
     private void addFlags(DayFlag.Path path) {
         setFlag(OPERATOR.name(), false);
-        every(FlagUseRecorder.ROUND_SECONDS, new FlagUseRecorder(store, directory.local(), clock)::runRound);
+        every(FileUseRecorder.ROUND_SECONDS, new FileUseRecorder(store, directory.local(), clock)::runRound);
         var client = new InstanceSpec(
-                "openfeature:a", "prod", "flags", "default", "", "", Map.of("client", FlagUseRecorder.REMOTE_CLIENT));
+                "openfeature:a", "prod", "flags", "default", "", "", Map.of("client", FileUseRecorder.REMOTE_CLIENT));
         if (path == DayFlag.Path.OFREP) directory.local().follows(OPERATOR, client, Set.of(FLAGS.file()));
     }
 

@@ -130,7 +130,7 @@ final class FlagGuardTest extends SharedNodeFixture {
 
         FlagCounter counter = connect("shop");
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> node.dump().containsKey("flag-use/" + environment + "/shop/flags/"));
+                .until(() -> node.dump().containsKey("file-use/" + environment + "/shop/flags/"));
         serve(counter, FlagOrigin.SHARED, 3, "on");
 
         assertThat(awaitFinding("flags").message()).contains(environment + "/shop", "back to 2%");

@@ -48,7 +48,15 @@ public record Channel(
     public boolean accepts(Notification notification) {
         return (notification.environment().isEmpty() || environment.equals(notification.environment()))
                 && events.contains(notification.type())
-                && (applications.isEmpty() || !Collections.disjoint(applications, notification.applications()));
+                && (applications.isEmpty()
+                        || !Collections.disjoint(applications, notification.applications())
+                        || refreshesFor(notification));
+    }
+
+    /** Every client of Spring Cloud Config reads the files of the application {@code application}. */
+    private boolean refreshesFor(Notification notification) {
+        return type.equals(ChannelType.SPRING_CLOUD_BUS.word())
+                && notification.applications().contains("application");
     }
 
     /** Returns the notification as this channel sends it. */

@@ -27,6 +27,19 @@ final class TestConfigTest {
     }
 
     @Test
+    void setFlag_replacesOneFlag() {
+        try (TestConfig test = TestConfig.of(Map.of())) {
+            test.setFlag("new-ui", true);
+            test.setFlag("color", "red");
+            test.setFlag("new-ui", false);
+
+            assertThat(test.config().text("flags.json").orElseThrow().toUtf8())
+                    .containsIgnoringWhitespaces("{\"off\":false}", "{\"test\":\"red\"}")
+                    .doesNotContain("true");
+        }
+    }
+
+    @Test
     void valuesOfAMap_areReadAndFollowed() {
         TestConfig test = TestConfig.of(Map.of("pool.min", "1", "pool.max", "5", "greeting", "hi = there\n"));
         Config config = test.config();

@@ -3,6 +3,7 @@ package dev.attune.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.attune.model.config.InstanceSpec;
 import dev.attune.client.config.Config;
 import dev.attune.model.AttuneException;
 import java.util.Optional;
@@ -35,6 +36,16 @@ final class TestServerTest {
             assertThatThrownBy(() -> server.putAndAwait("test", "orders", FILE, "size: 3"))
                     .isInstanceOf(AssertionError.class)
                     .hasMessageContaining("too large");
+        }
+    }
+
+    @Test
+    void setFlag_keepsTheOtherFlags_andReturnsWhenTheyAreApplied(TestServer server) {
+        try (Config config = server.client().optional().config(InstanceSpec.of("shop-1", "test", "shop").readingFlags())) {
+            server.setFlag("test", "shop", "new-ui", true);
+            server.setFlag("test", "shop", "limit", 5);
+
+            assertThat(config.text("flags.json").orElseThrow().toUtf8()).containsIgnoringWhitespaces("{\"on\":true}", "{\"test\":5}");
         }
     }
 

@@ -59,8 +59,8 @@ final class OpenFeatureClientsIT {
     /** @param key empty for none */
     private ClientProgram start(String kind, int port, String key) throws Exception {
         String classPath = ClassPath.of(
-                "dev.openfeature:sdk:1.18.0",
-                "dev.openfeature.contrib.providers:flagd:0.11.15",
+                "dev.openfeature:sdk:1.23.0",
+                "dev.openfeature.contrib.providers:flagd:0.15.0",
                 "dev.openfeature.contrib.providers:ofrep:0.0.2");
         int own = port + Objects.requireNonNull(PORT_ABOVE_BY_KIND.get(kind));
         ClientProgram program = ClientProgram.start(
@@ -100,8 +100,7 @@ final class OpenFeatureClientsIT {
     @Test
     @DisplayName("every provider gives every user the same, and hears of a release")
     void providers_agree() throws Exception {
-        // This in-process provider is older than flagd's current bucketing.
-        try (FacadeCluster centre = FacadeCluster.start(1, directory, "openfeature", ",app=shop,bucketing=legacy")) {
+        try (FacadeCluster centre = FacadeCluster.start(1, directory, "openfeature", ",app=shop")) {
             centre.release("shop", "flags.json", FLAGS.replace("DEFAULT", "off"));
             start(centre.facades().get(0));
 

@@ -235,6 +235,7 @@ final class AttuneProviderTest {
                 evaluate("f", "eve");
             }
             assertThat(FlagWork.current()).isSameAs(batch);
+            assertThat(FlagWork.begin()).as("left open").isSameAs(FlagWork.current());
         }
 
         assertThat(FlagWork.current()).isNull();

@@ -52,7 +52,7 @@ public final class FlagEvaluations {
 
     private final List<EvaluationContext> users =
             IntStream.range(0, USERS).mapToObj(FlagEvaluations::createUser).toList();
-    private final Signals signals = new Signals((_, _) -> {}, Runnable::run, Duration.ofSeconds(10));
+    private final Signals signals = new Signals((_, _) -> true, Runnable::run, Duration.ofSeconds(10));
     private final Client attune = OpenFeatureAPI.getInstance().getClient("attune");
     private final Client flagd = OpenFeatureAPI.getInstance().getClient("flagd");
 
@@ -99,7 +99,9 @@ public final class FlagEvaluations {
         System.out.println("| flags in a request | Attune, million/s | flagd, million/s | ratio |\n|---|---|---|---|");
         compare("all four", NAMES);
         for (String name : NAMES) compare(name, List.of(name));
-        System.out.printf("load average: %.1f%n", ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+        System.out.printf(
+                "load average: %.1f%n",
+                ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     }
 
     private void compare(String title, List<String> names) {

@@ -3,9 +3,9 @@ package dev.attune.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.attune.model.config.InstanceSpec;
 import dev.attune.client.config.Config;
 import dev.attune.model.AttuneException;
+import dev.attune.model.config.InstanceSpec;
 import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -41,11 +41,14 @@ final class TestServerTest {
 
     @Test
     void setFlag_keepsTheOtherFlags_andReturnsWhenTheyAreApplied(TestServer server) {
-        try (Config config = server.client().optional().config(InstanceSpec.of("shop-1", "test", "shop").readingFlags())) {
+        try (Config config = server.client()
+                .optional()
+                .config(InstanceSpec.of("shop-1", "test", "shop").readingFlags())) {
             server.setFlag("test", "shop", "new-ui", true);
             server.setFlag("test", "shop", "limit", 5);
 
-            assertThat(config.text("flags.json").orElseThrow().toUtf8()).containsIgnoringWhitespaces("{\"on\":true}", "{\"test\":5}");
+            assertThat(config.text("flags.json").orElseThrow().toUtf8())
+                    .containsIgnoringWhitespaces("{\"on\":true}", "{\"test\":5}");
         }
     }
 

@@ -67,7 +67,8 @@ public final class FlagWork implements AutoCloseable {
 
     /** Separates the work from the calling thread without ending it. For frameworks. */
     public void detach() {
-        if (equals(CURRENT.get())) CURRENT.set(outer);
+        // Nested work that nobody has closed must not stay on a pooled thread.
+        for (FlagWork each = CURRENT.get(); each != null; each = each.outer) if (equals(each)) CURRENT.set(outer);
     }
 
     /** Returns whether this work began after another. For frameworks. */

@@ -1,6 +1,7 @@
 package dev.attune.spring.autoconfigure;
 
 import dev.attune.client.signal.FlagWork;
+import dev.attune.client.signal.Signals;
 import dev.attune.openfeature.AttuneProvider;
 import dev.attune.spring.flags.ObservedWork;
 import dev.attune.spring.flags.ProviderRegistration;
@@ -8,6 +9,7 @@ import dev.attune.spring.source.AttuneConnection;
 import dev.openfeature.sdk.Client;
 import dev.openfeature.sdk.OpenFeatureAPI;
 import io.micrometer.observation.ObservationRegistry;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -18,19 +20,18 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
-import org.springframework.core.env.Environment;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Auto-configures feature flags when OpenFeature's SDK is present, in version 1.16 or newer. It comes last, so that it sees the providers and
- * clients of other starters. {@code attune.flags.enabled=false} disables it.
+ * clients of other starters. {@code attune.flags.enabled=false} disables it. Without an {@code attune:} import, as in a test, the client
+ * returns the fallback values.
  */
 @AutoConfiguration(after = AttuneAutoConfiguration.class)
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
-@Conditional(OnAttuneImport.class)
 @ConditionalOnClass(name = {"dev.openfeature.sdk.Awaitable", "dev.attune.openfeature.AttuneProvider"})
 @ConditionalOnProperty(name = "attune.flags.enabled", matchIfMissing = true)
 @ConditionalOnMissingBean(type = "dev.openfeature.sdk.FeatureProvider")
@@ -38,16 +39,17 @@ public final class AttuneFlagsAutoConfiguration {
     @Bean
     @Lazy(false)
     ProviderRegistration attuneProviderRegistration(
-            AttuneConnection connection,
-            Environment environment,
+            ConfigurableEnvironment environment,
             ObjectProvider<OpenFeatureAPI> api,
             ObjectProvider<WorkLocator> observed) {
         boolean reports = environment.getProperty("attune.signals.enabled", Boolean.class, true);
         WorkLocator locator = observed.getIfAvailable(WorkLocator::new);
+        Optional<AttuneConnection> connection = Optional.ofNullable(AttuneConnection.of(environment));
+        Signals signals =
+                reports ? connection.flatMap(AttuneConnection::signals).orElse(null) : null;
         AttuneProvider provider = connection
-                .findFlagConfig()
-                .map(config -> new AttuneProvider(
-                        config, reports ? connection.signals().orElse(null) : null, () -> locator.current.get()))
+                .flatMap(AttuneConnection::findFlagConfig)
+                .map(config -> new AttuneProvider(config, signals, () -> locator.current.get()))
                 .orElse(null);
         return new ProviderRegistration(api.getIfUnique(OpenFeatureAPI::getInstance), provider);
     }

@@ -53,7 +53,8 @@ final class FlagProviderIT {
     @ParameterizedTest
     @CsvSource({"4.2.1, 1.23.0, webmvc actuator", "3.5.16, 1.23.0, webflux actuator"})
     @OnlyInLongRun
-    void flags_areServedVotedOnAndCounted_andOutliveTheNodes(String boot, String sdk, String starters) throws Exception {
+    void flags_areServedVotedOnAndCounted_andOutliveTheNodes(String boot, String sdk, String starters)
+            throws Exception {
         String classPath = compile(boot, sdk, starters);
         try (ServerCluster node = ServerCluster.prepare(1, directory)) {
             node.start();
@@ -67,7 +68,8 @@ final class FlagProviderIT {
                 assertThat(shop.call("GET", "/flags/typo", "")).isEqualTo("false There is no flag typo.");
                 assertCounted(shop, api);
 
-                assertThat(api.send("PUT", OWN_FILE, OWN.replace("true", "1").replace("false", "0")).body())
+                assertThat(api.send("PUT", OWN_FILE, OWN.replace("true", "1").replace("false", "0"))
+                                .body())
                         .contains("Flag checkout has a variant that is not a boolean");
                 api.call("PUT", OWN_FILE, OWN.replace("\"defaultVariant\": \"off\"", "\"defaultVariant\": \"on\""));
                 await().atMost(TIMEOUT).until(() -> shop.call("GET", "/flags/checkout", ""), "true null"::equals);
@@ -93,7 +95,8 @@ final class FlagProviderIT {
             node.rest().call("PUT", OWN_FILE, SHARED);
             try (RunningProcess application = launcher(classPath, "own", node).start()) {
                 assertThat(application.awaitValue("provider: ", TIMEOUT)).isEqualTo("InMemoryProvider");
-                assertThat(connect(application).call("GET", "/flags/banner", "")).startsWith("false");
+                assertThat(connect(application).call("GET", "/flags/banner", ""))
+                        .startsWith("false");
             }
         }
     }
@@ -143,13 +146,26 @@ final class FlagProviderIT {
         // The provider itself cannot be loaded without OpenFeature.
         Class<?> ofProvider = Class.forName("dev.attune.openfeature.JsonText");
         for (Class<?> type : List.of(Live.class, ofProvider, AttuneClient.class, AttuneException.class))
-            entries.add(Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString());
+            entries.add(Path.of(type.getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .toURI())
+                    .toString());
         entries.add(ClassPath.with(BOOT + "dependencies:" + boot, libraries.toArray(new String[0])));
         String classPath = String.join(File.pathSeparator, entries);
         String[] arguments = {
-            "--release", "17", "-proc:none", "-parameters", "-cp", classPath, "-d", directory.toString(), "src/test/clients/FlagApplication.java"
+            "--release",
+            "17",
+            "-proc:none",
+            "-parameters",
+            "-cp",
+            classPath,
+            "-d",
+            directory.toString(),
+            "src/test/clients/FlagApplication.java"
         };
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
+                .isZero();
         return classPath;
     }
 }

@@ -2,6 +2,7 @@ package dev.attune.server.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -113,7 +114,8 @@ final class FlagReadersTest extends SharedNodeFixture {
             Config config = subscribe(orders("both", "i" + files.length), files);
 
             assertThat(read(config).given)
-                    .containsExactly(new FlagTexts("both", "orders", flags("mine"), flags("ours")));
+                    .extracting(FlagTexts::environment, FlagTexts::application, FlagTexts::own, FlagTexts::shared)
+                    .containsExactly(tuple("both", "orders", flags("mine"), flags("ours")));
             assertThat(config.snapshot().keys()).containsOnlyKeys("a");
         }
         assertThat(plain.snapshot().files()).containsOnlyKeys("a.yaml", "flags.json");
@@ -198,7 +200,8 @@ final class FlagReadersTest extends SharedNodeFixture {
         String tokenPath = "/api/v1/tokens/" + token.get("id").asText();
         Reader reader = read(connect(token.get("token").asText(), node.port()).config(orders("grant", "i1"), "a.yaml"));
 
-        assertThat(reader.given).containsExactly(new FlagTexts("grant", "orders", null, null));
+        FlagTexts.Source none = new FlagTexts.Source("", 0);
+        assertThat(reader.given).containsExactly(new FlagTexts("grant", "orders", null, null, none, none));
         assertThat(reader.given.getFirst().describeMissing())
                 .contains("grant/orders/flags.json:read", "grant/flags/flags.json:read");
         assertThat(callOk("GET", path("grant", "flags", "flags.json") + "/blast", "")

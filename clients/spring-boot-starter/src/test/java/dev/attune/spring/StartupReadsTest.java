@@ -113,7 +113,8 @@ final class StartupReadsTest {
     @Test
     void valuesThatWereCopiedAtStartup_areNotLive() throws Exception {
         try (TestServer server = TestServer.start();
-                ConfigurableApplicationContext context = Started.app(server, "reads", Application.class)) {
+                ConfigurableApplicationContext context =
+                        Started.app(server, "reads", Application.class, "spring.config.import=optional:attune:")) {
             Started.release(
                     server,
                     context,

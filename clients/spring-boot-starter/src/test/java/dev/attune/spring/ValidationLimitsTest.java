@@ -49,7 +49,8 @@ final class ValidationLimitsTest {
     @Test
     void internalError_rejectsNothing() throws Exception {
         try (TestServer server = TestServer.start();
-                ConfigurableApplicationContext context = Started.app(server, "limits", Application.class)) {
+                ConfigurableApplicationContext context =
+                        Started.app(server, "limits", Application.class, "spring.config.import=optional:attune:")) {
             assertThat(Started.vote(server, context, "first", "broken: 1, size: 2"))
                     .isEqualTo("accepted");
             assertThat(Started.awaitStatus(context, "size", KeyStatus.Effect.LIVE))
@@ -65,8 +66,12 @@ final class ValidationLimitsTest {
     @Test
     void rejectUnverified_rejectsOnlyChangesThatNeedARestart() throws Exception {
         try (TestServer server = TestServer.start();
-                ConfigurableApplicationContext context =
-                        Started.app(server, "strict", Application.class, "attune.validation.reject-unverified=true")) {
+                ConfigurableApplicationContext context = Started.app(
+                        server,
+                        "strict",
+                        Application.class,
+                        "spring.config.import=optional:attune:",
+                        "attune.validation.reject-unverified=true")) {
             assertThat(Started.vote(server, context, "first", "size: 2")).isEqualTo("accepted");
             assertThat(Started.vote(server, context, "second", "size: 2, zone: CET"))
                     .matches("rejected.*needs a restart.*: zone");

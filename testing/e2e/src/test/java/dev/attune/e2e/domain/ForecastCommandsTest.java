@@ -1,10 +1,12 @@
 package dev.attune.e2e.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.config.KeyStatus;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +28,16 @@ class ForecastCommandsTest extends VotingFixture {
         Config config = client.config(InstanceSpec.of("i1", environment, "orders"));
         config.bind("", Sizes.class);
         config.onChange("timeout", (before, after) -> {});
+    }
+
+    @Test
+    void keyThatAnInstanceOverridesFromItsStart_isMarkedAmongItsValues() {
+        connect("i1", new Pool())
+                .reportEarlierStatuses(List.of(new KeyStatus("size", KeyStatus.Effect.OVERRIDDEN, "the jar")));
+
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> ok("application effective " + environment + "/orders --instance i1")
+                        .contains("(overridden: the jar)"));
     }
 
     private String plan(String content) throws Exception {

@@ -1,6 +1,6 @@
 package dev.attune.server;
 
-import dev.attune.model.text.TextFile;
+import dev.attune.model.tls.TrustedCertificates;
 import dev.attune.services.autopilot.PrometheusServer;
 import java.io.IOException;
 import java.net.URI;
@@ -9,9 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of {@code attune server} that name the Prometheus servers for PromQL in guards and policies. */
@@ -31,8 +35,14 @@ final class PrometheusSettings {
             split = ",",
             paramLabel = "[ENV=]FILE",
             description =
-                    "A file with HTTP headers for that server, one per line, such as Authorization: Bearer TOKEN.")
+                    "A file with HTTP headers for that server, one per line, or with only a bearer token. It may be renewed.")
     private List<String> headerFiles = new ArrayList<>();
+
+    @Option(
+            names = "--prometheus-ca",
+            paramLabel = "PEM",
+            description = "CA certificates to trust for those servers. Default: Java's trust store")
+    private @Nullable Path ca;
 
     /** Returns the servers by environment. A server gets only the headers with the same {@code ENV}. */
     Map<String, PrometheusServer> servers() throws IOException {
@@ -40,12 +50,14 @@ final class PrometheusSettings {
         Map<String, String> files = splitByEnvironment("--prometheus-headers", headerFiles);
         if (!addresses.keySet().containsAll(files.keySet()))
             throw new IllegalArgumentException("--prometheus-headers needs a --prometheus with the same ENV");
+        Optional<SSLContext> trust =
+                ca == null ? Optional.empty() : Optional.of(TrustedCertificates.trust(Files.readAllBytes(ca)));
         Map<String, PrometheusServer> servers = new TreeMap<>();
         for (Map.Entry<String, String> each : addresses.entrySet()) {
             String file = files.get(each.getKey());
-            Map<String, String> headers = file == null ? Map.of() : readHeaders(Path.of(file));
+            Supplier<Map<String, String>> headers = file == null ? Map::of : new HeaderFile(Path.of(file));
             try {
-                servers.put(each.getKey(), new PrometheusServer(new URI(each.getValue()), headers));
+                servers.put(each.getKey(), new PrometheusServer(new URI(each.getValue()), headers, trust));
             } catch (java.net.URISyntaxException e) {
                 // The cause would quote the address, which may contain a password.
                 throw new IllegalArgumentException(
@@ -68,25 +80,5 @@ final class PrometheusSettings {
                 throw new IllegalArgumentException(option + ": two values for one environment (expected: one)");
         }
         return byEnvironment;
-    }
-
-    private static Map<String, String> readHeaders(Path file) throws IOException {
-        // The value may be the credential itself, so the message omits it.
-        if (!Files.isRegularFile(file))
-            throw new IOException("--prometheus-headers: no such file (expected: a path, not the headers)");
-        List<String> lines =
-                TextFile.read(file.toString(), Files.readAllBytes(file)).lines().toList();
-        Map<String, String> headers = new TreeMap<>();
-        for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i).strip();
-            if (line.isEmpty() || line.startsWith("#")) continue;
-            int colon = line.indexOf(':');
-            if (colon < 1)
-                throw new IOException(
-                        file + ", line " + (i + 1) + ": no header (expected: as in Authorization: Bearer TOKEN)");
-            headers.put(
-                    line.substring(0, colon).strip(), line.substring(colon + 1).strip());
-        }
-        return headers;
     }
 }

@@ -21,6 +21,7 @@ public final class SignalAppender extends UnsynchronizedAppenderBase<ILoggingEve
     private final Level least;
     private final Logger root;
     private final Runnable endAnnouncement;
+    private final Runnable endChecks;
     private final Back back = new Back();
 
     private SignalAppender(Signals signals, Level least, Logger root) {
@@ -28,6 +29,8 @@ public final class SignalAppender extends UnsynchronizedAppenderBase<ILoggingEve
         this.least = least;
         this.root = root;
         this.endAnnouncement = LogReport.announce(signals);
+        // Logback announces a reload only before it reads the new loggers, so each report checks for them.
+        this.endChecks = signals.source(report -> attach());
     }
 
     /**
@@ -41,9 +44,17 @@ public final class SignalAppender extends UnsynchronizedAppenderBase<ILoggingEve
         appender.setName("attune-signals");
         appender.setContext(logging);
         appender.start();
-        root.addAppender(appender);
+        appender.attach();
         logging.addListener(appender.back);
         return appender;
+    }
+
+    /** A logger without additivity passes nothing to the root. One that has it again would report its lines twice. */
+    private synchronized void attach() {
+        for (Logger each : root.getLoggerContext().getLoggerList()) {
+            if (isStarted() && (each.equals(root) || !each.isAdditive())) each.addAppender(this);
+            else each.detachAppender(this);
+        }
     }
 
     /**
@@ -59,7 +70,7 @@ public final class SignalAppender extends UnsynchronizedAppenderBase<ILoggingEve
         @Override
         public void onReset(LoggerContext logging) {
             start();
-            root.addAppender(SignalAppender.this);
+            attach();
         }
 
         @Override
@@ -90,8 +101,9 @@ public final class SignalAppender extends UnsynchronizedAppenderBase<ILoggingEve
     @Override
     public void close() {
         root.getLoggerContext().removeListener(back);
-        root.detachAppender(this);
+        endChecks.run();
         endAnnouncement.run();
         stop();
+        attach();
     }
 }

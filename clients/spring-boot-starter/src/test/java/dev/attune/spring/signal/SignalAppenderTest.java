@@ -55,6 +55,26 @@ final class SignalAppenderTest {
     }
 
     @Test
+    void loggerWithoutAdditivity_isReportedOnce_alsoAfterAReload() {
+        logger.setAdditive(false);
+        try (SignalAppender appender = SignalAppender.begin(logging, signals, Level.INFO)) {
+            assertThat(appender.isStarted()).isTrue();
+            logging.getLogger("orders.Worker").error("own file");
+            logging.reset();
+            logging.getLogger("billing").setAdditive(false);
+            signals.tick(0);
+            logging.getLogger("billing").error("reloaded");
+            logger.setAdditive(true);
+            signals.tick(Duration.ofSeconds(10).toNanos());
+            logger.error("additive again");
+        }
+        logging.getLogger("billing").error("after the end");
+        signals.tick(Duration.ofSeconds(20).toNanos());
+
+        assertThat(lines).extracting(LogLine::text).containsExactly("own file", "reloaded", "additive again");
+    }
+
+    @Test
     void exception_isToldWithItsClassAndFirstFrames() {
         try (SignalAppender appender = SignalAppender.begin(logging, signals, Level.ERROR)) {
             assertThat(appender.isStarted()).isTrue();

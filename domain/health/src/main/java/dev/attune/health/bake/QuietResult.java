@@ -88,8 +88,7 @@ final class QuietResult {
         if (!end.isHeard() && isReporting && after.steps() < reference.stepsPerReport())
             return Optional.of("a rollback left too little of its bake time");
         if (!end.isHeard()) return Optional.of("the application has stopped reporting");
-        if (now.unknown() > LOST_SHARE * now.all())
-            return Optional.of("the metric of the requests has no HTTP status, so failures are invisible");
+        if (after.describeUnreadable().isPresent()) return after.describeUnreadable();
         double usualFailures =
                 usual.total().errors() / Math.max(1, usual.total().all());
         if (now.all() >= HarmRule.REQUESTS_MIN

@@ -50,7 +50,8 @@ public final class CanaryJudge {
             Row.of(When.OPEN, Judgement.WAITING, each -> !each.isOverdue() && each.hasDoubt()),
             new Row(When.OPEN, Judgement.DOUBT, CanaryRule::findLastingHarm),
             new Row(When.OPEN, Judgement.PASSED, CanaryRule::findCleanLog),
-            Row.of(When.OPEN, Judgement.UNTESTED, CanaryRule::isEarlierFailureOpen));
+            Row.of(When.OPEN, Judgement.UNTESTED, CanaryRule::isEarlierFailureOpen),
+            new Row(When.OPEN, Judgement.NOT_JUDGED, CanaryRule::findMissingStatus));
 
     private final Reference reference;
     private CanaryRule.@Nullable FirstLook look;

@@ -365,7 +365,6 @@ public final class CanaryRule {
     }
 
     Optional<String> findMissingStatus() {
-        return Optional.of("the metric of the requests has no HTTP status, so failures are invisible")
-                .filter(_ -> 2 * all.total().unknown() > all.total().all());
+        return all.describeUnreadable();
     }
 }

@@ -3,7 +3,6 @@ package dev.attune.health.canary;
 import dev.attune.health.bake.HarmRule;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.TrafficLog;
-import dev.attune.health.work.Work;
 import dev.attune.health.work.WorkKind;
 
 /** What the metrics of an application can show about a write. The names travel between nodes. */
@@ -41,9 +40,7 @@ public enum Visibility {
     }
 
     private static boolean isBusy(Period period, WorkKind kind) {
-        Work work = period.total();
-        double judged = kind == WorkKind.REQUESTS ? work.all() : work.all() - work.unknown();
-        double expected = judged / period.steps() / Math.max(1, period.countServing()) * CanaryRule.DEADLINE_STEPS;
+        double expected = period.total().all() / period.steps() / Math.max(1, period.countServing()) * CanaryRule.DEADLINE_STEPS;
         return expected >= (kind == WorkKind.RUNS ? RUNS_MIN : HarmRule.REQUESTS_MIN);
     }
 

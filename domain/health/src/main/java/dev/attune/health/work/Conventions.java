@@ -35,21 +35,22 @@ public final class Conventions {
     private static final List<String> MICROMETER_ABANDONED = List.of("UNKNOWN", "0");
     private static final List<String> OPEN_TELEMETRY_ABANDONED = List.of("", "0");
 
-    public static final List<Convention> ALL = List.of(
-            // Spring, and Micrometer's exporter for OTLP
-            row("http_server_requests_seconds", "status", "uri"),
-            row("http_server_requests_milliseconds", "status", "uri"),
-            // OpenTelemetry, and its older names
-            row("http_server_request_duration_seconds", "http_response_status_code", "http_route"),
-            row("http_server_duration_milliseconds", "http_status_code", "http_route"),
-            row("http_server_duration_milliseconds", "http_status_code", "http_target"),
-            // The Prometheus clients
-            row("http_request_duration_seconds", "status_code", "route"),
-            row("http_request_duration_seconds", "status", "path"),
-            row("http_request_duration_seconds", "code", "handler"),
-            // Spring Cloud Gateway, which leaves out the requests that match no route or are abandoned
-            breakdown("spring_cloud_gateway_requests_seconds", "httpStatusCode", "routeId"),
-            breakdown("spring_cloud_gateway_requests_milliseconds", "httpStatusCode", "routeId"));
+    public static final List<Convention> ALL = Stream.of(
+                    // Spring, and Micrometer's exporter for OTLP
+                    rows("http_server_requests_seconds", "status", "uri"),
+                    rows("http_server_requests_milliseconds", "status", "uri"),
+                    // OpenTelemetry, and its older names
+                    rows("http_server_request_duration_seconds", "http_response_status_code", "http_route"),
+                    rows("http_server_duration_milliseconds", "http_status_code", "http_route http_target"),
+                    // The Prometheus clients, and the middleware for Flask and Echo
+                    rows("http_request_duration_seconds", "status_code status code", "route path handler"),
+                    rows("flask_http_request_duration_seconds", "status", "path url_rule"),
+                    rows("echo_request_duration_seconds", "code", "url"),
+                    // Spring Cloud Gateway, which leaves out the requests that match no route or are abandoned
+                    breakdown("spring_cloud_gateway_requests_seconds", "httpStatusCode", "routeId"),
+                    breakdown("spring_cloud_gateway_requests_milliseconds", "httpStatusCode", "routeId"))
+            .flatMap(each -> each)
+            .toList();
 
     /** The timers of the application's other work. */
     public static final List<WorkTimer> OTHER_WORK = List.of(
@@ -66,6 +67,8 @@ public final class Conventions {
             // Micrometer's two interceptors for gRPC
             timer(CALLS, "grpc_server", WorkLabels::nameMethod, WorkLabels::readRpcStatus),
             timer(CALLS, "grpc_server_processing_duration", WorkLabels::nameMethod, WorkLabels::readRpcStatus),
+            // gRPC's own plugin for OpenTelemetry
+            timer(CALLS, "grpc_server_call_duration", WorkLabels::nameMethod, WorkLabels::readRpcStatus),
             // Spring's @Scheduled and GraphQL
             timer(RUNS, "tasks_scheduled_execution", WorkLabels::nameJob, WorkLabels::readSpringOutcome),
             timer(QUERIES, "graphql_request", WorkLabels::nameGraphQlType, WorkLabels::readSpringOutcome),
@@ -116,13 +119,16 @@ public final class Conventions {
 
     private Conventions() {}
 
-    private static Convention row(String name, String statusLabel, String operationLabel) {
-        return describe(new RequestMetric(name, statusLabel, operationLabel));
+    /** Pairs each label of the status with each label of the operation. Spaces separate them. */
+    private static Stream<Convention> rows(String name, String statusLabels, String operationLabels) {
+        return Stream.of(statusLabels.split(" ", -1))
+                .flatMap(status -> Stream.of(operationLabels.split(" ", -1))
+                        .map(operation -> describe(new RequestMetric(name, status, operation))));
     }
 
-    private static Convention breakdown(String name, String statusLabel, String operationLabel) {
-        Convention row = row(name, statusLabel, operationLabel);
-        return new Convention(row.metric(), row.unitSeconds(), row.abandonedStatuses(), true);
+    private static Stream<Convention> breakdown(String name, String statusLabel, String operationLabel) {
+        return rows(name, statusLabel, operationLabel)
+                .map(row -> new Convention(row.metric(), row.unitSeconds(), row.abandonedStatuses(), true));
     }
 
     private static WorkTimer timer(

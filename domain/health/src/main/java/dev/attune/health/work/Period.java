@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -302,5 +303,15 @@ public record Period(
                 + states.bytes()
                 + others.values().stream().mapToLong(Period::bytes).sum()
                 + (long) ERROR_BYTES * newErrors.size();
+    }
+
+    /** Returns why failures may be invisible, if the outcome of a quarter of some kind of work is unknown. */
+    public Optional<String> describeUnreadable() {
+        return listKinds().stream()
+                .filter(kind -> 4 * select(kind).total().unknown() > select(kind).total().all())
+                .findFirst()
+                .map(kind -> kind == WorkKind.REQUESTS
+                        ? "the metric of the requests has no HTTP status, so failures are invisible"
+                        : "the metric of the " + kind.noun() + " has no known label for their outcome, so failures are invisible");
     }
 }

@@ -38,8 +38,9 @@ final class WorkLabels {
     }
 
     static String nameMethod(Map<String, String> labels) {
-        String service = find(labels, "rpc_service", "service");
-        String method = (service.isEmpty() ? "" : service + "/") + find(labels, "rpc_method", "method");
+        // Beside other labels than method, service is that of Kubernetes.
+        String service = find(labels, "rpc_service", labels.containsKey("method") ? "service" : "");
+        String method = (service.isEmpty() ? "" : service + "/") + find(labels, "rpc_method", "grpc_method", "method");
         return GRPC_PROBES.stream().anyMatch(method::startsWith) ? "" : "the method " + method;
     }
 
@@ -123,17 +124,16 @@ final class WorkLabels {
 
     /** Reads a gRPC status by its name or number. Other protocols may have no label for their failures. */
     static WorkOutcome readRpcStatus(Map<String, String> labels) {
-        String status = find(labels, "grpc_status_code", "statusCode", "rpc_grpc_status_code");
+        String status = find(labels, "grpc_status_code", "grpc_status", "statusCode", "rpc_grpc_status_code");
         if (!status.isEmpty()) return readGrpcStatus(status);
         return labels.containsKey("error_type") ? WorkOutcome.FAILED : readSpringResult(labels);
     }
 
-    /** Reads OpenTelemetry's newer labels, in which every protocol marks its failures. */
+    /** Reads OpenTelemetry's newer labels, in which every protocol marks its failures. Those of gRPC's clients have only a status. */
     static WorkOutcome readRpcCall(Map<String, String> labels) {
-        String status = find(labels, "rpc_response_status_code");
-        return find(labels, "rpc_system_name").equals("grpc") && !status.isEmpty()
-                ? readGrpcStatus(status)
-                : readErrorType(labels);
+        if (!find(labels, "rpc_system_name").equals("grpc")) return readErrorType(labels);
+        String status = find(labels, "rpc_status_code", "rpc_response_status_code");
+        return status.isEmpty() ? readRpcStatus(labels) : readGrpcStatus(status);
     }
 
     private static WorkOutcome readGrpcStatus(String status) {

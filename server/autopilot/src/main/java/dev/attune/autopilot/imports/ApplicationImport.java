@@ -18,16 +18,24 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Copies the work of one application from Prometheus to the leader's store. Its reads must not overlap. */
 final class ApplicationImport {
     static final int SERIES_MAX = 10_000;
 
+    // Of a fleet with more series, only some instances are read.
+    private static final int SAMPLED_SERIES = 2_000;
+    private static final int SAMPLED_INSTANCES_MIN = 3;
+    private static final int DELAY_STEPS_MAX = 18;
     private static final int MATCH_STEPS = 3;
     // A sample has the time at which its scrape began, and appears when that has ended.
     private static final int LATE_STEPS = 3;
@@ -49,6 +57,8 @@ final class ApplicationImport {
     private long matchedMillis;
     private long readMillis;
     private int seriesCount;
+    private boolean knowsDelay;
+    private volatile long delayMillis;
     private boolean readsCalls = true;
 
     ApplicationImport(
@@ -78,40 +88,80 @@ final class ApplicationImport {
         CompletableFuture<Void> matching = isCurrent
                 ? CompletableFuture.completedFuture(null)
                 : select(queries.findProcesses(scope.application(), instances), budget, nowMillis)
-                        .thenAccept(found -> match(found, instances, nowMillis));
+                        .thenCompose(found -> match(found, instances, budget, nowMillis));
         return matching.thenCompose(matched -> readSamples(queries, replays, budget, nowMillis))
                 .thenApplyAsync(series -> ingest(series, replays, nowMillis), workers);
     }
 
-    private CompletableFuture<List<RawSeries>> select(String query, ResponseBudget budget, long nowMillis) {
-        return prometheus.select(scope.environment(), query, nowMillis, budget, workers);
+    /** Returns by how much the reports are moved to the present, because their samples arrive that late. Thread-safe. */
+    long delayMillis() {
+        return delayMillis;
     }
 
-    private void match(List<RawSeries> found, List<InstanceNames> instances, long nowMillis) {
+    /** Runs one query after the other. */
+    private CompletableFuture<List<RawSeries>> select(List<String> queries, ResponseBudget budget, long atMillis) {
+        CompletableFuture<List<RawSeries>> all = CompletableFuture.completedFuture(List.of());
+        for (String query : queries)
+            all = all.thenCompose(earlier -> prometheus
+                    .select(scope.environment(), query, atMillis, budget, workers)
+                    .thenApply(next ->
+                            Stream.concat(earlier.stream(), next.stream()).toList()));
+        // The results of two queries can overlap.
+        return all.thenApply(series -> {
+            Set<Map<String, String>> seen = new HashSet<>();
+            return series.stream().filter(each -> seen.add(each.labels())).toList();
+        });
+    }
+
+    private CompletableFuture<Void> match(
+            List<RawSeries> found, List<InstanceNames> instances, ResponseBudget budget, long nowMillis) {
         Map<ScrapedProcess, Set<String>> processes = new HashMap<>();
-        Map<ScrapedProcess, Double> timers = new HashMap<>();
+        Map<Map<String, String>, Integer> series = new HashMap<>();
         for (RawSeries each : found) {
             ScrapedProcess process = ScrapedProcess.of(each.labels());
             processes
                     .computeIfAbsent(process, absent -> new HashSet<>())
                     .addAll(ScrapedProcess.listApplications(each.labels()));
-            each.points().forEach(point -> timers.merge(process, point.value(), Double::sum));
+            each.points().forEach(point -> series.merge(process.selectShared(), 2 * (int) point.value(), Integer::sum));
         }
+        AddressSearch search = new AddressSearch(
+                queries -> select(queries, budget, nowMillis),
+                () -> prometheus.listTargets(scope.environment(), budget, workers));
+        boolean isComplete = new TargetMatcher(listRivals()).match(scope, processes).matched().size() == instances.size();
+        return (isComplete ? CompletableFuture.completedFuture(processes) : search.complete(processes))
+                .thenAccept(all -> {
+                    assign(all, instances, each -> series.getOrDefault(each.selectShared(), 0));
+                    matchedInstances = instances;
+                    matchedMillis = nowMillis;
+                });
+    }
+
+    private void assign(
+            Map<ScrapedProcess, Set<String>> processes,
+            List<InstanceNames> instances,
+            ToIntFunction<ScrapedProcess> countSeries) {
         matches = new TargetMatcher(listRivals()).match(scope, processes);
         // A process that hangs fails its scrapes, and must stay matched.
         Set<String> connected = instances.stream().map(InstanceNames::id).collect(Collectors.toSet());
-        histories
-                .entrySet()
-                .removeIf(each -> !connected.contains(each.getKey())
-                        || (!each.getValue().process().equals(matches.matched().get(each.getKey()))
-                                && (matches.matched().containsKey(each.getKey())
-                                        || processes.containsKey(each.getValue().process()))));
-        matches.matched().forEach((id, process) -> histories.putIfAbsent(id, new ScrapeHistory(id, process)));
-        seriesCount = (int) matches.matched().values().stream()
-                .mapToDouble(each -> 2 * timers.getOrDefault(each, 0.0))
+        histories.entrySet().removeIf(each -> {
+            ScrapedProcess known = each.getValue().process();
+            ScrapedProcess matched = matches.matched().get(each.getKey());
+            return !connected.contains(each.getKey())
+                    || (matched == null
+                            ? processes.containsKey(known)
+                            : !matched.labels().equals(known.labels()));
+        });
+        boolean readsAll =
+                matches.matched().values().stream().mapToInt(countSeries).sum() <= SERIES_MAX;
+        seriesCount = histories.values().stream()
+                .map(ScrapeHistory::process)
+                .mapToInt(countSeries)
                 .sum();
-        matchedInstances = instances;
-        matchedMillis = nowMillis;
+        matches.matched().forEach((id, process) -> {
+            boolean isRead = readsAll || seriesCount < SAMPLED_SERIES || histories.size() < SAMPLED_INSTANCES_MIN;
+            if (isRead && histories.putIfAbsent(id, new ScrapeHistory(id, process)) == null)
+                seriesCount += countSeries.applyAsInt(process);
+        });
     }
 
     private List<InstanceNames> listRivals() {
@@ -129,19 +179,29 @@ final class ApplicationImport {
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
                     "Prometheus has " + seriesCount + " series of its work (expected: <= " + SERIES_MAX + ")");
+        long atMillis = nowMillis - delayMillis;
         long windowMillis = replays
                 ? steps.times(Math.max(PAST_STEPS_MIN, Math.min(PAST_STEPS_MAX, PAST_SAMPLES / (seriesCount + 1))))
-                : nowMillis - readMillis + steps.times(LATE_STEPS);
+                : Math.max(nowMillis - readMillis, measureSilence(atMillis)) + steps.times(LATE_STEPS);
         List<ScrapedProcess> processes =
                 histories.values().stream().map(ScrapeHistory::process).toList();
         readsCalls |= replays;
-        return select(queries.readSamples(processes, windowMillis, readsCalls), budget, nowMillis)
+        return select(queries.readSamples(processes, windowMillis, readsCalls), budget, atMillis)
                 .exceptionallyCompose(failure -> {
                     if (!readsCalls || !isTooLarge(failure)) return CompletableFuture.failedFuture(failure);
                     // Many callees must not cost the application's own work.
                     readsCalls = false;
-                    return select(queries.readSamples(processes, windowMillis, false), budget, nowMillis);
+                    return select(queries.readSamples(processes, windowMillis, false), budget, atMillis);
                 });
+    }
+
+    /** Returns how far back the samples may lie that are still missing. */
+    private long measureSilence(long atMillis) {
+        return histories.values().stream()
+                .mapToLong(each -> atMillis - each.lastMillis())
+                .filter(each -> each <= steps.times(DELAY_STEPS_MAX))
+                .max()
+                .orElse(0);
     }
 
     private static boolean isTooLarge(Throwable failure) {
@@ -150,18 +210,43 @@ final class ApplicationImport {
 
     private MetricCoverage ingest(List<RawSeries> series, boolean replays, long nowMillis) {
         if (replays) histories.replaceAll((id, each) -> new ScrapeHistory(id, each.process()));
-        Map<ScrapedProcess, List<RawSeries>> byProcess =
-                series.stream().collect(Collectors.groupingBy(each -> ScrapedProcess.of(each.labels())));
+        Map<Map<String, String>, List<RawSeries>> byProcess = series.stream()
+                .collect(Collectors.groupingBy(
+                        each -> ScrapedProcess.of(each.labels()).selectShared()));
+        Function<ScrapeHistory, List<RawSeries>> own =
+                each -> byProcess.getOrDefault(each.process().selectShared(), List.of());
+        if (!knowsDelay)
+            measureDelay(histories.values().stream().map(each -> each.listScrapes(own.apply(each))), nowMillis);
         List<ImportedReport> reports = new ArrayList<>();
         Set<String> heard = new HashSet<>();
         histories.forEach((id, each) -> {
-            reports.addAll(each.read(byProcess.getOrDefault(each.process(), List.of())));
-            if (each.lastMillis() >= nowMillis - steps.times(SILENT_STEPS_MAX)) heard.add(id);
+            reports.addAll(each.read(own.apply(each), delayMillis));
+            if (each.lastMillis() + delayMillis >= nowMillis - steps.times(SILENT_STEPS_MAX)) heard.add(id);
         });
         reports.sort(Comparator.comparingLong(ImportedReport::atMillis));
         if (isWanted.getAsBoolean() && !reports.isEmpty()) signals.importReports(scope, reports, replays, nowMillis);
         readMillis = nowMillis;
         return new MetricCoverage(heard, describe(matches.unmatched()), describe(matches.ambiguous()), "", true);
+    }
+
+    /** Samples are late if most processes lack a scrape that was due. The newest sample of all shows by how much. */
+    private void measureDelay(Stream<NavigableSet<Long>> scrapes, long nowMillis) {
+        List<NavigableSet<Long>> known = scrapes.filter(each -> each.size() > 1).toList();
+        if (known.isEmpty()) return;
+        long late = known.stream()
+                .filter(each -> {
+                    long interval = (each.last() - each.first()) / (each.size() - 1);
+                    return nowMillis > each.last() + interval + steps.millis() / 2;
+                })
+                .count();
+        long age = nowMillis - known.stream().mapToLong(NavigableSet::last).max().orElseThrow();
+        if (age > steps.times(DELAY_STEPS_MAX))
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "its newest samples in Prometheus are " + age / 1_000 + " s old (expected: <= "
+                            + steps.times(DELAY_STEPS_MAX) / 1_000 + " s)");
+        knowsDelay = true;
+        if (2 * late > known.size()) delayMillis = Math.max(0, age);
     }
 
     private static List<String> describe(List<ScrapedProcess> processes) {

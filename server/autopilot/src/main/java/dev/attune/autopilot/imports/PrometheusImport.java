@@ -58,7 +58,8 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
     private final Set<Session> overdue = new HashSet<>();
     private int reads;
 
-    private record Failure(String reason, long atMillis) {}
+    /** @param refused the application whose query the server has refused; null if the server has failed as a whole */
+    private record Failure(String reason, @Nullable SignalScope refused, long atMillis) {}
 
     /** The time for which one application is imported. */
     private final class Session {
@@ -224,11 +225,14 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
             session.succeededMillis = now;
             session.failure = SLOW;
             session.loggedFailure = "";
-            failures.remove(server);
+            failures.computeIfPresent(
+                    server, (_, last) -> last.refused == null || last.refused.equals(session.scope) ? null : last);
         } else if (Problems.unwrap(failure) instanceof AttuneException known) {
             session.failure = String.valueOf(known.getMessage());
             session.logFailure(session.failure);
-            if (known.code() == ErrorCode.UNAVAILABLE) failures.put(server, new Failure(session.failure, now));
+            if (known.code() == ErrorCode.UNAVAILABLE) failures.put(server, new Failure(session.failure, null, now));
+            if (known.code() == ErrorCode.INVALID_ARGUMENT)
+                failures.put(server, new Failure(session.failure, session.scope, now));
         } else {
             LOG.warn("event=prometheus-import-failed application={}", session.scope, failure);
             session.failure = "the result of Prometheus could not be read";
@@ -247,6 +251,12 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
         return session.isInGap(clock.millis())
                 ? Optional.of(new MetricCoverage(Set.of(), List.of(), List.of(), session.failure, true))
                 : Optional.ofNullable(session.coverage);
+    }
+
+    @Override
+    public synchronized long readDelayMillis(SignalScope scope) {
+        Session session = findSession(scope);
+        return session == null ? 0 : session.source.delayMillis();
     }
 
     @Override

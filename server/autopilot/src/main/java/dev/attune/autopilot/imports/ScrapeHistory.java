@@ -7,8 +7,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Turns the raw samples of one process into a report for each scrape, with the exact increases of its counters. Not thread-safe. */
 final class ScrapeHistory {
@@ -41,8 +44,13 @@ final class ScrapeHistory {
         return lastMillis;
     }
 
-    /** Returns the scrapes that are new, oldest first. The first call leaves out what came before a restart, which may be another pod's. */
-    List<ImportedReport> read(List<RawSeries> series) {
+    /**
+     * Returns the scrapes that are new, oldest first. The first call leaves out what came before a restart, which may be another pod's.
+     *
+     * @param series those with the {@linkplain ScrapedProcess#selectShared shared labels} of the process
+     * @param delayMillis is added to the times of the reports
+     */
+    List<ImportedReport> read(List<RawSeries> series, long delayMillis) {
         boolean isPast = lastMillis == 0;
         List<ImportedReport> reports = new ArrayList<>();
         groupByScrape(series).forEach((atMillis, values) -> {
@@ -51,23 +59,34 @@ final class ScrapeHistory {
             if (hasRestarted && isPast) reports.clear();
             boolean isFirst = isPast && reports.isEmpty();
             List<Measurement> measurements = new ArrayList<>();
+            long shown = atMillis + delayMillis;
             for (Value each : values)
-                measurements.add(new Measurement(each.name.metric, each.name.labels, atMillis, measure(each, isFirst)));
-            reports.add(new ImportedReport(instance, atMillis, isFirst, measurements));
+                measurements.add(new Measurement(each.name.metric, each.name.labels, shown, measure(each, isFirst)));
+            reports.add(new ImportedReport(instance, shown, isFirst, measurements));
             lastMillis = atMillis;
         });
         return reports;
     }
 
+    /** Returns the times of its scrapes. A second job that scrapes the process has other ones. */
+    NavigableSet<Long> listScrapes(List<RawSeries> series) {
+        NavigableSet<Long> times = new TreeSet<>();
+        for (RawSeries each : series)
+            if (ScrapedProcess.of(each.labels()).labels().equals(process.labels()))
+                each.points().forEach(point -> times.add(point.atMillis()));
+        return times;
+    }
+
     private SortedMap<Long, List<Value>> groupByScrape(List<RawSeries> series) {
+        Set<Long> times = listScrapes(series).tailSet(lastMillis, false);
         SortedMap<Long, List<Value>> scrapes = new TreeMap<>();
         for (RawSeries each : series) {
-            SortedMap<String, String> labels = new TreeMap<>(each.labels());
-            labels.keySet().removeAll(process.labels().keySet());
+            SortedMap<String, String> labels = each.readOwnLabels();
+            process.labels().forEach(labels::remove);
             labels.keySet().removeAll(List.of(WorkQueries.NAME, "cohort"));
-            Name name = new Name(each.labels().getOrDefault(WorkQueries.NAME, "unnamed"), labels);
+            Name name = new Name(each.labels().getOrDefault(WorkQueries.NAME, "unnamed").replace('.', '_'), labels);
             for (RawSeries.Point point : each.points())
-                if (point.atMillis() > lastMillis)
+                if (times.contains(point.atMillis()))
                     scrapes.computeIfAbsent(point.atMillis(), absent -> new ArrayList<>())
                             .add(new Value(name, point.value()));
         }

@@ -1,11 +1,14 @@
 package dev.attune.autopilot.prometheus;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.attune.autopilot.scrape.BoundedText;
 import dev.attune.autopilot.signals.SignalScope;
+import dev.attune.http.Json;
 import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.autopilot.PrometheusServer;
 import dev.attune.signals.series.ExternalQuery;
@@ -17,15 +20,19 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +47,9 @@ public final class PrometheusClient {
 
     private static final int RECEIVING_BYTES_MAX = 4 << 20;
     private static final int SERIES_BYTES_MAX = 16 << 20;
+    private static final int TARGETS_BYTES_MAX = 4 << 20;
     private static final int RULES_BYTES_MAX = 4 << 20;
+    private static final String URL_WITH_HOST = "(?s)^\\w+://(?:\\[([^]]*)]|([^:/]*)).*";
     private static final Duration RULES_VALIDITY = Duration.ofSeconds(30);
 
     private final Map<PrometheusServer, CachedRules> rules = new HashMap<>();
@@ -49,8 +58,8 @@ public final class PrometheusClient {
             "Prometheus series",
             () -> Math.min(SERIES_BYTES_MAX, Runtime.getRuntime().maxMemory() / 32));
     private volatile Map<String, PrometheusServer> servers = Map.of();
-    // Created on first use, because it loads all of TLS.
-    private @Nullable HttpClient http;
+    // Created on first use, because they load all of TLS.
+    private final Map<Optional<SSLContext>, HttpClient> clients = new HashMap<>();
 
     /** Sets the servers by environment. */
     public void configure(Map<String, PrometheusServer> byEnvironment) {
@@ -82,7 +91,7 @@ public final class PrometheusClient {
                         "instances",
                         PromQlTemplate.matchAny(instances)));
         Reservation held = receiving.reservation();
-        return http().sendAsync(
+        return http(server).sendAsync(
                         createQuery(server, text, query.atMillis()),
                         head -> new BoundedText(RESPONSE_BYTES_MAX, TIMEOUT, held::tryResize))
                 .thenApply(response -> PrometheusResponse.parse(response.statusCode(), response.body()))
@@ -96,17 +105,22 @@ public final class PrometheusClient {
                 + (atMillis == 0
                         ? ""
                         : "&time=" + BigDecimal.valueOf(atMillis, 3).toPlainString());
-        HttpRequest.Builder request = HttpRequest.newBuilder(server.queryAddress())
-                .timeout(TIMEOUT)
-                .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(HttpRequest.BodyPublishers.ofString(form));
-        server.headers().forEach(request::setHeader);
-        return request.build();
+        return createRequest(server, "query")
+                .setHeader("Content-Type", "application/x-www-form-urlencoded")
+                .POST(HttpRequest.BodyPublishers.ofString(form))
+                .build();
+    }
+
+    private static HttpRequest.Builder createRequest(PrometheusServer server, String resource) {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(server.locate(resource)).timeout(TIMEOUT);
+        server.headers().get().forEach(request::setHeader);
+        return request;
     }
 
     /**
-     * Runs a query that returns many series, on the server of an environment that has one. The future fails with {@code TOO_LARGE} or {@code
-     * UNAVAILABLE}, and a message that completes a sentence.
+     * Runs a query that returns many series, on the server of an environment that has one. The future fails with {@code TOO_LARGE}, {@code
+     * UNAVAILABLE}, or {@code INVALID_ARGUMENT} if only this query is refused, and a message that completes a sentence.
      *
      * @param workers parses the result, and completes the future
      */
@@ -114,7 +128,7 @@ public final class PrometheusClient {
             String environment, String text, long atMillis, ResponseBudget budget, Executor workers) {
         PrometheusServer server = findServer(environment).orElseThrow();
         Reservation held = selecting.reservation();
-        return budget.count(http().sendAsync(
+        return budget.count(http(server).sendAsync(
                                 createQuery(server, text, atMillis),
                                 head -> new BoundedText(SERIES_BYTES_MAX, TIMEOUT, held::tryResize)))
                 .handleAsync(
@@ -128,12 +142,40 @@ public final class PrometheusClient {
     }
 
     private static List<RawSeries> readSeries(int status, String body) {
-        Optional<List<RawSeries>> series = status == 200 ? RawSeries.parseAll(body) : Optional.empty();
-        return series.orElseThrow(() -> new AttuneException(
-                ErrorCode.UNAVAILABLE,
-                status == 200
-                        ? "Prometheus returned an incomplete result"
-                        : "Prometheus refused the query with status " + status));
+        if (status == 200) return RawSeries.parseAll(body);
+        throw new AttuneException(
+                status == 400 || status == 422 ? ErrorCode.INVALID_ARGUMENT : ErrorCode.UNAVAILABLE,
+                PrometheusResponse.parse(status, body).reading().missing());
+    }
+
+    /** Returns the labels of the scrape targets, with the host of each as {@code pod_ip}. A server that does not scrape has none. */
+    public CompletableFuture<List<RawSeries>> listTargets(String environment, ResponseBudget budget, Executor workers) {
+        PrometheusServer server = findServer(environment).orElseThrow();
+        Reservation held = selecting.reservation();
+        return budget.count(http(server)
+                        .sendAsync(
+                                createRequest(server, "targets?state=active").build(),
+                                head -> new BoundedText(TARGETS_BYTES_MAX, TIMEOUT, held::tryResize)))
+                .thenApplyAsync(response -> readTargets(response.body()), workers)
+                .handleAsync(
+                        (targets, failure) -> {
+                            held.close();
+                            if (failure != null) LOG.debug("event=prometheus-targets-failed server={}", server, failure);
+                            return failure == null ? targets : List.of();
+                        },
+                        workers);
+    }
+
+    private static List<RawSeries> readTargets(String body) {
+        List<RawSeries> targets = new ArrayList<>();
+        for (JsonNode each : Json.tree(Bytes.utf8(body)).path("data").path("activeTargets")) {
+            SortedMap<String, String> labels = new TreeMap<>();
+            for (Map.Entry<String, JsonNode> label : each.path("labels").properties())
+                labels.put(label.getKey(), label.getValue().asText());
+            labels.put("pod_ip", each.path("scrapeUrl").asText().replaceFirst(URL_WITH_HOST, "$1$2"));
+            targets.add(new RawSeries(labels, List.of()));
+        }
+        return targets;
     }
 
     private static AttuneException describeSelection(PrometheusServer server, Throwable cause) {
@@ -157,11 +199,8 @@ public final class PrometheusClient {
     }
 
     private CompletableFuture<AlertRules> fetchAlertRules(PrometheusServer server) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(
-                        server.queryAddress().resolve("rules?type=alert&exclude_alerts=true"))
-                .timeout(TIMEOUT);
-        server.headers().forEach(request::setHeader);
-        return http().sendAsync(request.build(), head -> new BoundedText(RULES_BYTES_MAX, TIMEOUT))
+        HttpRequest.Builder request = createRequest(server, "rules?type=alert&exclude_alerts=true");
+        return http(server).sendAsync(request.build(), head -> new BoundedText(RULES_BYTES_MAX, TIMEOUT))
                 .thenApply(response -> AlertRules.parse(response.statusCode(), response.body()))
                 .exceptionally(failure -> AlertRules.unknown("the rules of Prometheus could not be read ("
                         + Problems.unwrap(failure).getClass().getSimpleName() + ")"));
@@ -176,18 +215,22 @@ public final class PrometheusClient {
                     limit.code() == ErrorCode.OVERLOADED
                             ? "too many large results arrived at once"
                             : "the result is too large (expected: one series; use sum or max)");
+        if (cause instanceof SSLHandshakeException)
+            return PrometheusResponse.failure("the TLS handshake with Prometheus failed; check --prometheus-ca: "
+                    + PrometheusResponse.quote(String.valueOf(cause.getMessage())));
         return PrometheusResponse.failure(
                 "Prometheus is unreachable (" + cause.getClass().getSimpleName() + ")");
     }
 
-    private synchronized HttpClient http() {
-        if (http == null)
-            http = HttpClient.newBuilder()
+    private synchronized HttpClient http(PrometheusServer server) {
+        return clients.computeIfAbsent(server.trust(), trust -> {
+            HttpClient.Builder builder = HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
                     // A redirect would carry the credentials to an address that no administrator configured.
                     .followRedirects(HttpClient.Redirect.NEVER)
-                    .connectTimeout(TIMEOUT)
-                    .build();
-        return http;
+                    .connectTimeout(TIMEOUT);
+            trust.ifPresent(builder::sslContext);
+            return builder.build();
+        });
     }
 }

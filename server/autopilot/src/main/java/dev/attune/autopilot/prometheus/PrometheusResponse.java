@@ -13,7 +13,11 @@ import dev.attune.signals.series.Reading;
  * @param failed whether the query did not run, as opposed to a query that found no usable value
  */
 record PrometheusResponse(Reading reading, boolean failed) {
-    private static final int QUOTED_LENGTH_MAX = 200;
+    /** How a cluster of VictoriaMetrics marks an incomplete result. */
+    static final String PARTIAL = "isPartial";
+
+    private static final int QUOTED_HEAD = 80;
+    private static final int QUOTED_TAIL = 220;
 
     static PrometheusResponse failure(String reason) {
         return new PrometheusResponse(new Reading(Double.NaN, 0, 0, reason), true);
@@ -34,11 +38,17 @@ record PrometheusResponse(Reading reading, boolean failed) {
         } catch (AttuneException e) {
             return failure("Prometheus responded with status " + status + " and no query result; check --prometheus");
         }
-        if (status != 200 || !json.path("status").asText().equals("success"))
-            return failure("Prometheus refused the query with status " + status + ": " + quote(json.path("error")));
+        if (status != 200 || !json.path("status").asText().equals("success")) {
+            String error = json.path("error").asText();
+            return failure(
+                    error.isEmpty()
+                            ? "Prometheus refused the query with status " + status
+                            : "Prometheus refused the query with status " + status + ": " + quote(error));
+        }
+        if (json.path(PARTIAL).asBoolean()) return noValue("the result may be incomplete: " + PARTIAL);
         for (JsonNode warning : json.path("warnings"))
             if (!warning.asText().startsWith("PromQL info"))
-                return noValue("the result may be incomplete: " + quote(warning));
+                return noValue("the result may be incomplete: " + quote(warning.asText()));
         JsonNode result = json.path("data").path("result");
         return switch (json.path("data").path("resultType").asText()) {
             case "scalar" -> parseSample(result);
@@ -57,11 +67,14 @@ record PrometheusResponse(Reading reading, boolean failed) {
     private static PrometheusResponse parseSample(JsonNode sample) {
         double value = sample.path(1).asDouble(Double.NaN);
         if (Double.isFinite(value)) return new PrometheusResponse(new Reading(value, 1, 0, ""), false);
-        return noValue("the query returned " + (sample.has(1) ? quote(sample.path(1)) : "no number"));
+        return noValue("the query returned " + (sample.has(1) ? quote(sample.path(1).asText()) : "no number"));
     }
 
-    private static String quote(JsonNode node) {
-        String text = node.asText().replaceAll("\\p{Cntrl}", " ");
-        return text.length() <= QUOTED_LENGTH_MAX ? text : text.substring(0, QUOTED_LENGTH_MAX) + "…";
+    /** Shortens a server's text. VictoriaMetrics repeats the query first, and gives the cause last. */
+    static String quote(String words) {
+        String text = words.replaceAll("\\p{Cntrl}", " ");
+        return text.length() <= QUOTED_HEAD + QUOTED_TAIL
+                ? text
+                : text.substring(0, QUOTED_HEAD) + "…" + text.substring(text.length() - QUOTED_TAIL);
     }
 }

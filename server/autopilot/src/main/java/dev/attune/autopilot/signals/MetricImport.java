@@ -32,6 +32,11 @@ public interface MetricImport {
         return Optional.empty();
     }
 
+    /** Returns how much later than they happened the imported metrics show events, because their samples arrive late. */
+    default long readDelayMillis(SignalScope scope) {
+        return 0;
+    }
+
     /** Returns why imported metrics have been missing at some time since {@code sinceMillis}. */
     default Optional<String> findGap(SignalScope scope, long sinceMillis, long nowMillis) {
         return Optional.empty();

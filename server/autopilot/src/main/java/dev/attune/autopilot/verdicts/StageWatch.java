@@ -140,7 +140,11 @@ final class StageWatch {
                     .mapToLong(times::calmFromMillis)
                     .max()
                     .orElse(0);
-            changedAtMillis = record.isShortTest() ? nowMillis : Math.max(nowMillis, calmMillis);
+            long delayMillis = compared.keySet().stream()
+                    .mapToLong(signals.imports()::readDelayMillis)
+                    .max()
+                    .orElse(0);
+            changedAtMillis = delayMillis + (record.isShortTest() ? nowMillis : Math.max(nowMillis, calmMillis));
         }
         long step = signals.steps().at(nowMillis);
         if (step == checkedStep) return Optional.empty();
@@ -202,7 +206,11 @@ final class StageWatch {
                 !isStale && worstScope.filter(unevaluated::contains).isPresent();
         if (isStale)
             worst = new StageVerdict(
-                    worst.verdict(), "the metrics still show the release that was rolled back", worst.tiles());
+                    worst.verdict(),
+                    calmMillis > nowMillis
+                            ? "the metrics still show the release that was rolled back"
+                            : "the samples of this stage have not reached Prometheus yet",
+                    worst.tiles());
         Judgement judgement = judgement(worst.verdict());
         String reason = judgement == Judgement.WAITING && !isUnevaluated
                 ? worst.verdict().name().toLowerCase(Locale.ROOT) + ": " + mentionProbes(worst.reason())

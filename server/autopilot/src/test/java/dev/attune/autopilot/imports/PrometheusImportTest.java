@@ -3,6 +3,7 @@ package dev.attune.autopilot.imports;
 import static dev.attune.autopilot.imports.ScrapedFleet.BILLING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import dev.attune.autopilot.signals.LeaderTraffic;
 import dev.attune.autopilot.signals.SignalStoreFixture;
 import dev.attune.config.instance.InstanceScope;
@@ -21,6 +22,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class PrometheusImportTest {
     private static <T> T read(ScrapedFleet fleet, Function<TrafficLog, T> reader) {
@@ -48,22 +50,39 @@ final class PrometheusImportTest {
 
     @ParameterizedTest
     @CsvSource({
-        "15,http_server_requests_seconds,false,NO_HARM_SEEN",
-        "15,http_server_requests_seconds,true,WORSE",
-        "15,spring_kafka_listener_seconds,true,WORSE",
-        "30,spring_kafka_listener_seconds,false,NO_HARM_SEEN",
-        "30,http_server_requests_seconds,true,WORSE",
-        "60,http_server_requests_seconds,false,NO_HARM_SEEN",
-        "60,http_server_requests_seconds,true,WORSE"
+        "15,PLAIN,false,NO_HARM_SEEN",
+        "15,PLAIN,true,WORSE",
+        "15,LISTENER,true,WORSE",
+        "30,LISTENER,false,NO_HARM_SEEN",
+        "30,PLAIN,true,WORSE",
+        "60,PLAIN,false,NO_HARM_SEEN",
+        "60,PLAIN,true,WORSE"
     })
-    void bakeTime_comparesWithTheReplayedPast(int scrapeSeconds, String timer, boolean fails, BakeVerdict.Result result)
+    void bakeTime_comparesWithTheReplayedPast(
+            int scrapeSeconds, ScrapeSetup setup, boolean fails, BakeVerdict.Result result) throws IOException {
+        assertThat(bake(setup, scrapeSeconds, 3_900, fails).result()).isEqualTo(result);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "UNREADABLE.*|PROBES.*|.*500|PLAIN|LISTENER")
+    void bakeTime_judgesEverySetup(ScrapeSetup setup) throws IOException {
+        assertThat(bake(setup, 15, 0, false)).matches(each -> each.result() == BakeVerdict.Result.NO_HARM_SEEN);
+        assertThat(bake(setup, 15, 0, true)).matches(each -> each.result() == BakeVerdict.Result.WORSE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "UNREADABLE.*|PROBES.*")
+    void bakeTime_withoutReadableWork_isNotJudged(ScrapeSetup setup) throws IOException {
+        BakeVerdict verdict = bake(setup, 15, 0, true);
+
+        assertThat(verdict.result()).as("%s", verdict).isEqualTo(BakeVerdict.Result.NOT_JUDGED);
+        if (setup.name().startsWith("UNREADABLE")) assertThat(verdict.detail()).endsWith("failures are invisible");
+    }
+
+    private static BakeVerdict bake(ScrapeSetup setup, int scrapeSeconds, int pastSeconds, boolean fails)
             throws IOException {
-        try (ScrapedFleet fleet = new ScrapedFleet(scrapeSeconds, 0)) {
-            for (ScrapedFleet.Pod each : fleet.pods) {
-                each.timer = timer;
-                each.restart();
-            }
-            fleet.pass(3_900);
+        try (ScrapedFleet fleet = new ScrapedFleet(setup, scrapeSeconds, 0)) {
+            fleet.pass(pastSeconds);
             fleet.prepare();
             Bake bake = read(fleet, log -> {
                 Bake begun = new Bake(log, log.step(), null);
@@ -80,8 +99,35 @@ final class PrometheusImportTest {
                     return bake.takeVerdicts();
                 }));
             }
-            assertThat(verdicts.values()).singleElement().matches(each -> each.result() == result);
-            assertThat(bake.chooseUndo().write().isPresent()).isEqualTo(fails);
+            BakeVerdict verdict = Iterables.getOnlyElement(verdicts.values());
+            if (setup != ScrapeSetup.RPC_STATUS)
+                assertThat(bake.chooseUndo().write().isPresent()).isEqualTo(verdict.result() == BakeVerdict.Result.WORSE);
+            return verdict;
+        }
+    }
+
+    @Test
+    void processThatTwoJobsScrape_countsOnce() throws IOException {
+        try (ScrapedFleet once = new ScrapedFleet(15, 0);
+                ScrapedFleet twice = new ScrapedFleet(ScrapeSetup.SCRAPED_TWICE, 15, 0)) {
+            once.prepare();
+            twice.prepare();
+
+            Function<TrafficLog, Double> count =
+                    log -> Period.sum(log.readRecent()).total().all();
+            assertThat(read(twice, count)).isPositive().isEqualTo(read(once, count));
+        }
+    }
+
+    @Test
+    void samplesThatAreMinutesLate_areNamedAsTheReason() throws IOException {
+        try (ScrapedFleet fleet = new ScrapedFleet(15, 0)) {
+            fleet.delaySeconds = 240;
+            fleet.pass(600);
+            fleet.prepare();
+
+            assertThat(fleet.store.readCoverage(BILLING, fleet.nowMillis()).outage())
+                    .matches("its newest samples in Prometheus are 2\\d\\d s old \\(expected: <= 180 s\\)");
         }
     }
 

@@ -23,30 +23,34 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
-/** Three of Apollo's clients, a Prometheus that scrapes them in virtual time, and a leader that can query it on loopback. */
+/** Some of Apollo's clients, a Prometheus that scrapes them in virtual time, and a leader that can query it on loopback. */
 public final class ScrapedFleet implements AutoCloseable {
     public static final SignalScope BILLING = new SignalScope("prod", "billing");
 
     private static final String REFUSED_CALLS = "resilience4j_circuitbreaker_not_permitted_calls_total";
+    // VictoriaMetrics' default
+    private static final int QUERY_BYTES_MAX = 16_384;
 
-    public final List<Pod> pods = IntStream.range(1, 4).mapToObj(Pod::new).toList();
+    public final List<Pod> pods;
     public final LeaderSignalStore store;
     public final PrometheusImport imports;
     public final AtomicInteger queries = new AtomicInteger();
 
     /** While it is down, Prometheus neither scrapes nor responds. */
     public volatile boolean isDown;
+
+    /** How long samples take to arrive. */
+    public int delaySeconds;
 
     /** Whether a result with the outgoing calls is too large for a node. */
     volatile boolean hasEndlessCallees;
@@ -58,6 +62,8 @@ public final class ScrapedFleet implements AutoCloseable {
     volatile CompletableFuture<Void> otherWork = CompletableFuture.completedFuture(null);
 
     private final AtomicLong nowMillis = new AtomicLong(1_700_000_400_000L);
+    private final VirtualPrometheus prometheus = new VirtualPrometheus();
+    private final ScrapeSetup setup;
     private final int scrapeSeconds;
     private final Random random;
     private final HttpServer server;
@@ -68,17 +74,26 @@ public final class ScrapedFleet implements AutoCloseable {
         public boolean fails;
         public boolean hangs;
         public double seconds = 0.02;
-        String timer = "http_server_requests_seconds";
         /** Whether an open circuit breaker refuses one call a second. */
         boolean refusesCalls;
 
         private final String address;
-        private final Map<Map<String, String>, Double> totals = new HashMap<>();
-        private final Map<Map<String, String>, NavigableMap<Long, Double>> scraped = new HashMap<>();
+        private final Map<Boolean, List<Map<String, String>>> timers;
+        // The count and the sum of each timer.
+        private final Map<Map<String, String>, double[]> totals = new IdentityHashMap<>();
+        private double refusedCalls;
 
-        Pod(int number) {
-            address = "10.0.0." + number;
+        Pod(int number, ScrapeSetup setup) {
+            address = "10.0." + number / 250 + "." + (1 + number % 250);
             id = "apollo:" + address;
+            List<Map<String, String>> good = setup.listTimers(address, false);
+            timers = Map.of(
+                    false,
+                    good,
+                    true,
+                    setup.listTimers(address, true).stream()
+                            .map(each -> good.contains(each) ? good.get(good.indexOf(each)) : each)
+                            .toList());
         }
 
         void restart() {
@@ -86,49 +101,32 @@ public final class ScrapedFleet implements AutoCloseable {
         }
 
         private void serve(Random random) {
-            int count = hangs ? 0 : 7 + random.nextInt(7);
-            if (refusesCalls)
-                totals.merge(
-                        Map.of(
-                                "__name__",
-                                REFUSED_CALLS,
-                                "job",
-                                "billing",
-                                "instance",
-                                address + ":8080",
-                                "name",
-                                "cards"),
-                        1.0,
-                        Double::sum);
-            totals.merge(label("_count"), (double) count, Double::sum);
-            totals.merge(label("_sum"), count * seconds * (0.7 + 0.6 * random.nextDouble()), Double::sum);
-        }
-
-        private Map<String, String> label(String suffix) {
-            return Map.of(
-                    "__name__",
-                    timer + suffix,
-                    "job",
-                    "billing",
-                    "instance",
-                    address + ":8080",
-                    "uri",
-                    "/bills",
-                    "name",
-                    "bills",
-                    "status",
-                    fails ? "500" : "200",
-                    "result",
-                    fails ? "failure" : "success");
+            if (refusesCalls) refusedCalls++;
+            for (Map<String, String> each : timers.getOrDefault(fails, List.of())) {
+                int count = hangs ? 0 : 7 + random.nextInt(7);
+                double[] total = totals.computeIfAbsent(each, _ -> new double[2]);
+                total[0] += count;
+                total[1] += count * seconds * (0.7 + 0.6 * random.nextDouble());
+            }
         }
     }
 
-    /** Begins with 15 minutes of scrapes. */
     public ScrapedFleet(int scrapeSeconds, long seed) throws IOException {
+        this(ScrapeSetup.PLAIN, scrapeSeconds, seed);
+    }
+
+    /** Begins with 15 minutes of scrapes. */
+    public ScrapedFleet(ScrapeSetup setup, int scrapeSeconds, long seed) throws IOException {
+        this.setup = setup;
         this.scrapeSeconds = scrapeSeconds;
+        delaySeconds = setup.delaySeconds();
+        pods = IntStream.range(0, setup.countInstances())
+                .mapToObj(each -> new Pod(each, setup))
+                .toList();
         random = new Random(seed);
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/api/v1/query", this::respond);
+        if (setup == ScrapeSetup.POD_IN_THE_TARGETS) server.createContext("/api/v1/targets", this::listTargets);
         server.start();
         PrometheusClient client = new PrometheusClient();
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
@@ -141,6 +139,7 @@ public final class ScrapedFleet implements AutoCloseable {
                 nowMillis());
         imports = new PrometheusImport(store, client, this::runOnWorker, new VirtualClock());
         store.importWith(imports);
+        SignalStoreFixture.nameWork(store, BILLING, setup.work());
         pass(900 + random.nextInt(60));
     }
 
@@ -156,18 +155,45 @@ public final class ScrapedFleet implements AutoCloseable {
         for (int i = 0; i < seconds; i++) {
             long second = nowMillis.addAndGet(1_000) / 1_000;
             synchronized (this) {
-                for (Pod each : pods) {
-                    each.serve(random);
-                    if (isDown || (second + 23L * pods.indexOf(each)) % scrapeSeconds != 0) continue;
-                    each.totals.forEach((labels, total) -> each.scraped
-                            .computeIfAbsent(labels, absent -> new TreeMap<>())
-                            .put(nowMillis() - 300, total));
+                for (int n = 0; n < pods.size(); n++) {
+                    pods.get(n).serve(random);
+                    long phase = isDown ? -1 : (second + 23L * n) % scrapeSeconds;
+                    if (phase == 0) scrape(pods.get(n), Map.of());
+                    if (phase == 4 && setup == ScrapeSetup.SCRAPED_TWICE)
+                        scrape(pods.get(n), Map.of("job", "pods", "app", "billing"));
                 }
             }
             if (second % 10 == 0) SignalStoreFixture.step(store, nowMillis());
             imports.runRound();
             awaitReads();
         }
+    }
+
+    private void scrape(Pod pod, Map<String, String> overrides) {
+        pod.totals.forEach((timer, total) -> {
+            Map<String, String> labels = new HashMap<>(timer);
+            labels.putAll(overrides);
+            String name = labels.getOrDefault("__name__", "");
+            if (setup == ScrapeSetup.NATIVE_HISTOGRAM) {
+                store(labels, name, total[0], total[1]);
+                return;
+            }
+            store(labels, name + "_count", total[0], Double.NaN);
+            store(labels, name + "_sum", total[1], Double.NaN);
+        });
+        for (Map<String, String> each : setup.listInfo(pod.address))
+            store(each, each.getOrDefault("__name__", ""), 1, Double.NaN);
+        if (!pod.refusesCalls) return;
+        Map<String, String> breaker = setup.labelTarget(pod.address);
+        breaker.put("name", "cards");
+        store(breaker, REFUSED_CALLS, pod.refusedCalls, Double.NaN);
+    }
+
+    private void store(Map<String, String> labels, String name, double value, double sum) {
+        Map<String, String> named = new HashMap<>(labels);
+        named.put("__name__", name);
+        prometheus.add(
+                named, nowMillis() - 300, new VirtualPrometheus.Sample(value, sum, nowMillis() + 1_000L * delaySeconds));
     }
 
     /** Reads the past, as a write does first. */
@@ -185,37 +211,35 @@ public final class ScrapedFleet implements AutoCloseable {
         String form = URLDecoder.decode(
                 new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8), StandardCharsets.UTF_8);
         delay.join();
+        String query = form.substring("query=".length(), form.indexOf("&timeout="));
+        if (isDown) send(exchange, 503, Json.object());
+        else if (query.length() > QUERY_BYTES_MAX) send(exchange, 422, Json.object().put("error", "too long query"));
+        else send(exchange, 200, evaluate(query, form.substring(form.indexOf("&time=") + "&time=".length())));
+    }
+
+    private static void send(HttpExchange exchange, int status, ObjectNode body) throws IOException {
         // Without keep-alive, no response waits for a delayed acknowledgment.
         exchange.getResponseHeaders().set("Connection", "close");
-        exchange.sendResponseHeaders(isDown ? 503 : 200, 0);
-        if (!isDown) Json.write(evaluate(form), exchange.getResponseBody());
+        exchange.sendResponseHeaders(status, 0);
+        Json.write(body, exchange.getResponseBody());
         exchange.close();
     }
 
-    private synchronized ObjectNode evaluate(String form) {
-        long at = new BigDecimal(form.replaceFirst(".*&time=", ""))
-                .movePointRight(3)
-                .longValue();
-        ObjectNode response = Json.object().put("status", "success");
-        ArrayNode result = response.putObject("data").putArray("result");
-        if (hasEndlessCallees && form.contains(REFUSED_CALLS)) response.put("padding", "x".repeat(17 << 20));
-        for (Pod pod : pods) {
-            if (form.startsWith("query=topk")) {
-                ObjectNode series = result.addObject();
-                series.putPOJO("metric", Map.of("job", "billing", "instance", pod.address + ":8080"));
-                series.putArray("value").add(at / 1_000.0).add("2");
-                continue;
-            }
-            long window = 1_000 * Long.parseLong(form.replaceFirst(".*\\[(\\d+)s]&.*", "$1"));
-            pod.scraped.forEach((labels, samples) -> {
-                if (!form.contains(labels.getOrDefault("__name__", ""))) return;
-                ArrayNode values = result.addObject().putPOJO("metric", labels).putArray("values");
-                samples.subMap(at - window, false, at, true)
-                        .forEach((millis, value) ->
-                                values.addArray().add(millis / 1_000.0).add(value.toString()));
-            });
-        }
+    private synchronized ObjectNode evaluate(String query, String time) {
+        ObjectNode response =
+                prometheus.evaluate(query, new BigDecimal(time).movePointRight(3).longValue(), nowMillis());
+        if (hasEndlessCallees && query.contains("resilience4j")) response.put("padding", "x".repeat(17 << 20));
         return response;
+    }
+
+    private void listTargets(HttpExchange exchange) throws IOException {
+        ObjectNode response = Json.object().put("status", "success");
+        ArrayNode targets = response.putObject("data").putArray("activeTargets");
+        for (Pod each : pods)
+            targets.addObject()
+                    .putPOJO("labels", setup.labelTarget(each.address))
+                    .put("scrapeUrl", "http://" + each.address + ":8080/metrics");
+        send(exchange, 200, response);
     }
 
     @Override

@@ -35,6 +35,12 @@ public final class SignalStoreFixture {
         return store;
     }
 
+    /** Sets the application's own timer. */
+    public static void nameWork(LeaderSignalStore store, SignalScope scope, String work) {
+        store.want(scope, "settings", List.of(), List.of());
+        store.nameWork(scope, new SignalSettings(List.of(), new TreeMap<>(), "", "", work));
+    }
+
     public static void step(LeaderSignalStore store, long nowMillis) {
         store.step(nowMillis);
     }

@@ -2,6 +2,7 @@ package dev.attune.autopilot.verdicts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.autopilot.imports.ScrapeSetup;
 import dev.attune.autopilot.imports.ScrapedFleet;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.health.canary.CanaryJudge;
@@ -24,10 +25,14 @@ import dev.attune.signals.series.Steps;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first test of a protected write, judged only from Prometheus. */
@@ -42,14 +47,23 @@ final class ImportedStageTest {
     private record Outcome(VerdictRecord verdict, int seconds) {}
 
     private static Outcome write(int scrapeSeconds, long seed, Script script) throws IOException {
-        try (ScrapedFleet fleet = new ScrapedFleet(scrapeSeconds, seed)) {
+        return write(ScrapeSetup.PLAIN, scrapeSeconds, seed, script);
+    }
+
+    private static Outcome write(ScrapeSetup setup, int scrapeSeconds, long seed, Script script) throws IOException {
+        try (ScrapedFleet fleet = new ScrapedFleet(setup, scrapeSeconds, seed)) {
             fleet.prepare();
+            Set<String> matched = fleet.store
+                    .readCoverage(ScrapedFleet.BILLING, fleet.nowMillis())
+                    .matched();
+            assertThat(matched).hasSizeGreaterThanOrEqualTo(3);
             ToLongFunction<ScrapedFleet.Pod> place =
                     each -> CohortOrder.of("prod", seed + 1, new InstanceRef("billing", each.id));
             ScrapedFleet.Pod canary =
-                    fleet.pods.stream().min(Comparator.comparingLong(place)).orElseThrow();
+                    fleet.pods.stream().filter(each -> matched.contains(each.id)).min(Comparator.comparingLong(place)).orElseThrow();
             TreeMap<InstanceRef, Target> targets = new TreeMap<>();
             for (ScrapedFleet.Pod each : fleet.pods) {
+                if (place.applyAsLong(each) < place.applyAsLong(canary)) continue;
                 InstanceState state = each == canary ? InstanceState.APPLIED : InstanceState.OFFERED;
                 targets.put(new InstanceRef("billing", each.id), new Target(new InstanceProgress(state, "", 2, 0), 1));
             }
@@ -70,6 +84,56 @@ final class ImportedStageTest {
                 fleet.pass(1);
             }
             throw new AssertionError("no verdict");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "UNREADABLE.*|PROBES.*|.*500|PLAIN")
+    void everySetup_stopsHarm_andPassesAGoodWrite(ScrapeSetup setup) throws IOException {
+        for (int seed = 0; seed < RUNS; seed++) {
+            assertThat(write(setup, 15, seed, (fleet, canary, second) -> canary.fails = true))
+                    .matches(each -> each.verdict.judgement() == Judgement.DOUBT, "fails");
+            assertThat(write(setup, 15, seed, (fleet, canary, second) -> {}))
+                    .matches(each -> each.verdict.judgement() == Judgement.PASSED, "passes");
+        }
+    }
+
+    @ParameterizedTest
+    @Tag("full")
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = ".*500")
+    void largeFleet_isJudged(ScrapeSetup setup) throws IOException {
+        everySetup_stopsHarm_andPassesAGoodWrite(setup);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "UNREADABLE.*|PROBES.*")
+    void probesOrUnreadableWork_areNotJudged(ScrapeSetup setup) throws IOException {
+        VerdictRecord verdict = write(setup, 15, 0, (fleet, canary, second) -> canary.fails = true).verdict;
+
+        assertThat(verdict.judgement()).as("%s", verdict).isEqualTo(Judgement.NOT_JUDGED);
+        assertThat(verdict.reason())
+                .endsWith(setup.name().startsWith("PROBES") ? "no recent HTTP requests" : "failures are invisible");
+    }
+
+    @Test
+    void lateSamplesFromBeforeTheWrite_doNotPassIt() throws IOException {
+        Outcome outcome = write(
+                ScrapeSetup.LATE_BY_60_SECONDS, 15, 0, (fleet, canary, second) -> canary.fails = second >= 45);
+
+        assertThat(outcome.verdict.judgement()).as("%s", outcome).isEqualTo(Judgement.DOUBT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void delayThatBeginsInTheTest_causesNoWrongVerdict(boolean fails) throws IOException {
+        for (int seed = 0; seed < RUNS; seed++) {
+            Outcome outcome = write(15, seed, (fleet, canary, second) -> {
+                fleet.delaySeconds = 60;
+                canary.fails = fails;
+            });
+            assertThat(outcome.verdict.judgement())
+                    .as("%s", outcome)
+                    .matches(fails ? Judgement::fails : Judgement::passes);
         }
     }
 

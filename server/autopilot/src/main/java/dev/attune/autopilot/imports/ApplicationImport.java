@@ -25,6 +25,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -58,6 +59,9 @@ final class ApplicationImport {
     private long readMillis;
     private int seriesCount;
     private boolean knowsDelay;
+    private long intervalMillis;
+    // Whether the last read found a sample that was not overdue.
+    private boolean wasCurrent;
     private volatile long delayMillis;
     private boolean readsCalls = true;
 
@@ -209,6 +213,7 @@ final class ApplicationImport {
     }
 
     private MetricCoverage ingest(List<RawSeries> series, boolean replays, long nowMillis) {
+        if (!replays && !knowsDelay && intervalMillis > 0) throw describeSilence();
         if (replays) histories.replaceAll((id, each) -> new ScrapeHistory(id, each.process()));
         Map<Map<String, String>, List<RawSeries>> byProcess = series.stream()
                 .collect(Collectors.groupingBy(
@@ -226,18 +231,33 @@ final class ApplicationImport {
         reports.sort(Comparator.comparingLong(ImportedReport::atMillis));
         if (isWanted.getAsBoolean() && !reports.isEmpty()) signals.importReports(scope, reports, replays, nowMillis);
         readMillis = nowMillis;
+        wasCurrent &= !replays;
+        requireArrivals(nowMillis);
         return new MetricCoverage(heard, describe(matches.unmatched()), describe(matches.ambiguous()), "", true);
+    }
+
+    /** The silence of all processes at once is a gap, and no harm. The delay may have grown, so the replay after the gap measures it again. */
+    private void requireArrivals(long nowMillis) {
+        long dueMillis = nowMillis - delayMillis - intervalMillis - steps.millis();
+        boolean isCurrent = histories.values().stream().anyMatch(each -> each.lastMillis() >= dueMillis);
+        boolean hasStopped = wasCurrent && !isCurrent && knowsDelay && !histories.isEmpty();
+        wasCurrent = isCurrent;
+        if (!hasStopped) return;
+        knowsDelay = false;
+        throw describeSilence();
+    }
+
+    private static AttuneException describeSilence() {
+        return new AttuneException(ErrorCode.FAILED_PRECONDITION, "its samples have stopped arriving in Prometheus");
     }
 
     /** Samples are late if most processes lack a scrape that was due. The newest sample of all shows by how much. */
     private void measureDelay(Stream<NavigableSet<Long>> scrapes, long nowMillis) {
         List<NavigableSet<Long>> known = scrapes.filter(each -> each.size() > 1).toList();
         if (known.isEmpty()) return;
+        ToLongFunction<NavigableSet<Long>> interval = each -> (each.last() - each.first()) / (each.size() - 1);
         long late = known.stream()
-                .filter(each -> {
-                    long interval = (each.last() - each.first()) / (each.size() - 1);
-                    return nowMillis > each.last() + interval + steps.millis() / 2;
-                })
+                .filter(each -> nowMillis > each.last() + interval.applyAsLong(each) + steps.millis() / 2)
                 .count();
         long age = nowMillis - known.stream().mapToLong(NavigableSet::last).max().orElseThrow();
         if (age > steps.times(DELAY_STEPS_MAX))
@@ -246,7 +266,8 @@ final class ApplicationImport {
                     "its newest samples in Prometheus are " + age / 1_000 + " s old (expected: <= "
                             + steps.times(DELAY_STEPS_MAX) / 1_000 + " s)");
         knowsDelay = true;
-        if (2 * late > known.size()) delayMillis = Math.max(0, age);
+        intervalMillis = known.stream().mapToLong(interval).max().orElseThrow();
+        delayMillis = 2 * late > known.size() ? Math.max(0, age) : 0;
     }
 
     private static List<String> describe(List<ScrapedProcess> processes) {

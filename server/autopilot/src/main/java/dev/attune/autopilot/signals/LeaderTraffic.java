@@ -67,6 +67,11 @@ public final class LeaderTraffic implements TrafficSource {
     }
 
     @Override
+    public long readDelayMillis(InstanceScope application) {
+        return signals.imports().readDelayMillis(toScope(application));
+    }
+
+    @Override
     public Optional<String> findGap(InstanceScope application, long sinceMillis, long nowMillis) {
         return signals.imports().findGap(toScope(application), sinceMillis, nowMillis);
     }

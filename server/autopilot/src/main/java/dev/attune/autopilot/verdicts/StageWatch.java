@@ -294,7 +294,7 @@ final class StageWatch {
 
     private StageReview evaluate(ComparisonGroups sides, SignalScope scope, long minimumMillis, long nowMillis) {
         SortedMap<String, ComparisonSide> all = sides.byScope().getOrDefault(scope, new TreeMap<>());
-        SortedMap<String, ComparisonSide> cohorts = protects ? selectSameVersion(scope, all) : all;
+        SortedMap<String, ComparisonSide> cohorts = selectImported(scope, protects ? selectSameVersion(scope, all) : all);
         long elapsed = Math.max(0, nowMillis - changedAtMillis);
         StageEvaluator evaluator = new StageEvaluator(
                 StageEvaluator.DEFAULT.alpha(),
@@ -341,6 +341,18 @@ final class StageWatch {
                         Verdict.INCONCLUSIVE, "errors were logged, and it is not known yet which errors are usual"),
                 review.concern(),
                 review.charts());
+    }
+
+    /** Leaves out the baseline's instances that are not read from Prometheus, as in a large fleet, unless none is. */
+    private SortedMap<String, ComparisonSide> selectImported(
+            SignalScope scope, SortedMap<String, ComparisonSide> cohorts) {
+        SortedMap<String, ComparisonSide> read = new TreeMap<>(cohorts);
+        signals.imports()
+                .readCoverage(scope)
+                .ifPresent(coverage -> read.entrySet()
+                        .removeIf(each -> each.getValue() == ComparisonSide.BASELINE
+                                && !coverage.matched().contains(each.getKey())));
+        return read.containsValue(ComparisonSide.BASELINE) ? read : cohorts;
     }
 
     /** Leaves out the instances that run other code than the canaries, unless all do. */

@@ -37,6 +37,11 @@ public interface TrafficSource {
         return true;
     }
 
+    /** Returns how much later than they happened the traffic of such an application shows events. */
+    default long readDelayMillis(InstanceScope application) {
+        return 0;
+    }
+
     /** Returns why the traffic of such an application has been missing at some time since {@code sinceMillis}. */
     default Optional<String> findGap(InstanceScope application, long sinceMillis, long nowMillis) {
         return Optional.empty();

@@ -55,9 +55,13 @@ final class ApplicationBake {
     private final Map<Long, Long> untilMillis = new HashMap<>();
     // The first tuning step after each write.
     private final Map<Long, TracedWrite> reactions = new HashMap<>();
+    private final Map<Long, Update> deferred = new LinkedHashMap<>();
     private final @Nullable BakeCheckpoint inherited;
     private @Nullable BakeCheckpoint stored;
     private boolean hasHadInstances;
+
+    /** An outcome that the metrics do not show yet. */
+    private record Update(TracedWrite write, WriteResult result, BakeSettings settings, long dueMillis) {}
 
     private ApplicationBake(
             InstanceScope application, BakeContext context, Bake bake, @Nullable BakeCheckpoint inherited) {
@@ -118,7 +122,17 @@ final class ApplicationBake {
     /** Takes the outcome of a write or a tuning step that the application uses. */
     void update(StoreView view, TracedWrite write, WriteResult result, BakeSettings settings, long nowMillis) {
         long number = write.revision();
-        long step = steps.at(Math.min(nowMillis, Math.max(write.timeMillis(), result.timeMillis())));
+        long atMillis = Math.max(write.timeMillis(), result.timeMillis());
+        long delayMillis = context.traffic().readDelayMillis(application);
+        // Late metrics go on showing a value that is gone, which must count neither as lasting harm nor as a test.
+        boolean isDeferred = delayMillis > 0 && (concerns(write) || write.isUndo(view));
+        if (isDeferred) atMillis += delayMillis;
+        if (isDeferred && atMillis > nowMillis) {
+            deferred.put(number, new Update(write, result, settings, atMillis));
+            return;
+        }
+        deferred.remove(number);
+        long step = steps.at(Math.min(nowMillis, atMillis));
         writes.put(number, write);
         if (write.isTuningStep()) {
             if (result.outcome() != WriteResult.Outcome.RELEASED) return;
@@ -126,7 +140,8 @@ final class ApplicationBake {
             untilMillis.keySet().forEach(each -> reactions.putIfAbsent(each, write));
             return;
         }
-        int usual = Steps.DEFAULT.count(TimeUnit.SECONDS.toMillis(settings.seconds()));
+        int usual = Steps.DEFAULT.count(TimeUnit.SECONDS.toMillis(settings.seconds()))
+                + (isDeferred ? 0 : (int) (delayMillis / steps.millis()));
         int length = (int) Math.max(usual, measureContinuation(write, result, step));
         untilMillis.put(number, (step + length + 1) * steps.millis());
         WriteFacts facts = readFacts(view, write, result);
@@ -223,6 +238,8 @@ final class ApplicationBake {
     /** Evaluates the steps that have finished. It may undo a write. */
     void check(StoreView view, boolean hasInstances, long nowMillis) {
         hasHadInstances |= hasInstances;
+        for (Update each : List.copyOf(deferred.values()))
+            if (each.dueMillis <= nowMillis) update(view, each.write, each.result, each.settings, nowMillis);
         if (bake.isDue(steps.at(nowMillis))) {
 
             Bake.Deaths deaths = readDeaths(view, hasInstances, nowMillis);
@@ -465,6 +482,6 @@ final class ApplicationBake {
     }
 
     boolean isOver() {
-        return bake.isOver();
+        return bake.isOver() && deferred.isEmpty();
     }
 }

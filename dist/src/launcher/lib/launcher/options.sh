@@ -46,9 +46,16 @@ use_client_options() {
 
 use_server_options() {
   use_common_options
-  add_options server
+  add_unless_set server
   add_heap_options "${ATTUNE_HEAP:-512m}"
-  [ "$(nproc 2> /dev/null || getconf _NPROCESSORS_ONLN)" -gt 4 ] || add_options server-few-cores
+  has_many_cores || add_options server-few-cores
+}
+
+# nproc does not show the CPU limit of a container.
+has_many_cores() {
+  local quota=max period=1
+  [ ! -r /sys/fs/cgroup/cpu.max ] || read -r quota period < /sys/fs/cgroup/cpu.max
+  [[ $quota == max || $quota -gt $((4 * period)) ]] && [ "$(nproc 2> /dev/null || getconf _NPROCESSORS_ONLN)" -gt 4 ]
 }
 
 # The serial collector makes the best use of a small heap. But its full collections stop a node for longer the more data it holds, and
@@ -61,17 +68,17 @@ add_heap_options() {
   collector=${chosen_collector:-$collector}
   flags+=("$collector" "${size[@]}")
   if [[ $collector == *G1* ]]; then
-    add_g1_options
+    add_unless_set server-g1
   elif [[ $collector == *Serial* ]] && ((mebibytes < 256)); then
     add_options server-small-heap
   fi
 }
 
-# Leaves out what the user has set. The two free ratios must fit each other, so either replaces both.
-add_g1_options() {
+# Adds the options in the file named $1, except what the user has set. The two free ratios must fit each other, so either replaces both.
+add_unless_set() {
   local name own='^$'
   for name in MaxGCPauseMillis TenuringThreshold GCTimeRatio G1ExpandByPercentOfAvailable HeapFreeRatio; do [[ $user_options != *$name=* ]] || own+="|$name"; done
-  add_options server-g1 "$own"
+  add_options "$1" "$own"
 }
 
 # Sets mebibytes to the heap $1, which the other arguments give as JVM options.

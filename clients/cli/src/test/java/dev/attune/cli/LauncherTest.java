@@ -228,6 +228,17 @@ final class LauncherTest {
     }
 
     @Test
+    void oneFreeRatio_replacesBoth() throws Exception {
+        for (String heap : List.of("128m", "2g"))
+            assertThat(startWithPath(
+                            pathWithJdk(),
+                            Map.of("ATTUNE_HEAP", heap, "ATTUNE_JAVA_OPTS", "-XX:MaxHeapFreeRatio=40"),
+                            "server"))
+                    .contains("MaxHeapFreeRatio=40")
+                    .doesNotContain("MinHeapFreeRatio");
+    }
+
+    @Test
     void collectorInAVariableOfTheJvm_isTheOnlyOne() throws Exception {
         for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"))
             for (String command : List.of("server", "list", "simulate"))

@@ -40,7 +40,8 @@ public enum Visibility {
     }
 
     private static boolean isBusy(Period period, WorkKind kind) {
-        double expected = period.total().all() / period.steps() / Math.max(1, period.countServing()) * CanaryRule.DEADLINE_STEPS;
+        double expected =
+                period.total().all() / period.steps() / Math.max(1, period.countServing()) * CanaryRule.DEADLINE_STEPS;
         return expected >= (kind == WorkKind.RUNS ? RUNS_MIN : HarmRule.REQUESTS_MIN);
     }
 

@@ -308,10 +308,12 @@ public record Period(
     /** Returns why failures may be invisible, if the outcome of a quarter of some kind of work is unknown. */
     public Optional<String> describeUnreadable() {
         return listKinds().stream()
-                .filter(kind -> 4 * select(kind).total().unknown() > select(kind).total().all())
+                .filter(kind -> 4 * select(kind).total().unknown()
+                        > select(kind).total().all())
                 .findFirst()
                 .map(kind -> kind == WorkKind.REQUESTS
                         ? "the metric of the requests has no HTTP status, so failures are invisible"
-                        : "the metric of the " + kind.noun() + " has no known label for their outcome, so failures are invisible");
+                        : "the metric of the " + kind.noun()
+                                + " has no known label for their outcome, so failures are invisible");
     }
 }

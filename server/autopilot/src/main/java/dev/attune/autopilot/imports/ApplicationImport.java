@@ -131,7 +131,11 @@ final class ApplicationImport {
         AddressSearch search = new AddressSearch(
                 queries -> select(queries, budget, nowMillis),
                 () -> prometheus.listTargets(scope.environment(), budget, workers));
-        boolean isComplete = new TargetMatcher(listRivals()).match(scope, processes).matched().size() == instances.size();
+        boolean isComplete = new TargetMatcher(listRivals())
+                        .match(scope, processes)
+                        .matched()
+                        .size()
+                == instances.size();
         return (isComplete ? CompletableFuture.completedFuture(processes) : search.complete(processes))
                 .thenAccept(all -> {
                     assign(all, instances, each -> series.getOrDefault(each.selectShared(), 0));
@@ -259,7 +263,8 @@ final class ApplicationImport {
         long late = known.stream()
                 .filter(each -> nowMillis > each.last() + interval.applyAsLong(each) + steps.millis() / 2)
                 .count();
-        long age = nowMillis - known.stream().mapToLong(NavigableSet::last).max().orElseThrow();
+        long age =
+                nowMillis - known.stream().mapToLong(NavigableSet::last).max().orElseThrow();
         if (age > steps.times(DELAY_STEPS_MAX))
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,

@@ -12,9 +12,15 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Turns the raw samples of one process into a report for each scrape, with the exact increases of its counters. Not thread-safe. */
 final class ScrapeHistory {
+    private static final Pattern WITHOUT_UNIT = Pattern.compile("(.*\\..*)(?<!seconds)(_count|_sum)");
+    // OpenTelemetry's older names and Micrometer use milliseconds.
+    private static final Pattern IN_SECONDS = Pattern.compile(".*\\.(request|call|process|operation)\\.duration");
+
     private final String instance;
     private final ScrapedProcess process;
     private final Map<Name, Double> totals = new HashMap<>();
@@ -84,13 +90,21 @@ final class ScrapeHistory {
             SortedMap<String, String> labels = each.readOwnLabels();
             process.labels().forEach(labels::remove);
             labels.keySet().removeAll(List.of(WorkQueries.NAME, "cohort"));
-            Name name = new Name(each.labels().getOrDefault(WorkQueries.NAME, "unnamed").replace('.', '_'), labels);
+            Name name = new Name(translate(each.labels().getOrDefault(WorkQueries.NAME, "unnamed")), labels);
             for (RawSeries.Point point : each.points())
                 if (times.contains(point.atMillis()))
                     scrapes.computeIfAbsent(point.atMillis(), absent -> new ArrayList<>())
                             .add(new Value(name, point.value()));
         }
         return scrapes;
+    }
+
+    /** Returns the usual name of a metric that has come by OTLP, and has kept its dots or lacks its unit. */
+    private static String translate(String name) {
+        Matcher timer = WITHOUT_UNIT.matcher(name);
+        if (!timer.matches()) return name.replace('.', '_');
+        String unit = IN_SECONDS.matcher(timer.group(1)).matches() ? "_seconds" : "_milliseconds";
+        return timer.group(1).replace('.', '_') + unit + timer.group(2);
     }
 
     private boolean hasDecreased(Value now) {

@@ -41,9 +41,9 @@ record WorkQueries(List<String> ownTimers) {
         String labels = Stream.concat(ScrapedProcess.LABELS.stream(), ScrapedProcess.APPLICATION_LABELS.stream())
                 .distinct()
                 .collect(Collectors.joining(","));
-        Function<Stream<String>, String> count = matchers -> matchers.map(
-                        each -> "count by (" + labels + ") ({" + timers + "," + each + "})")
-                .collect(Collectors.joining(" or ", "topk(" + PROCESSES_MAX + ", ", ")"));
+        Function<Stream<String>, String> count =
+                matchers -> matchers.map(each -> "count by (" + labels + ") ({" + timers + "," + each + "})")
+                        .collect(Collectors.joining(" or ", "topk(" + PROCESSES_MAX + ", ", ")"));
         List<String> claims = instances.stream()
                 .flatMap(each -> Stream.of(each.names(), each.addresses(), each.connections()))
                 .flatMap(Set::stream)

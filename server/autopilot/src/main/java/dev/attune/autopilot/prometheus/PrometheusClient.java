@@ -91,7 +91,8 @@ public final class PrometheusClient {
                         "instances",
                         PromQlTemplate.matchAny(instances)));
         Reservation held = receiving.reservation();
-        return http(server).sendAsync(
+        return http(server)
+                .sendAsync(
                         createQuery(server, text, query.atMillis()),
                         head -> new BoundedText(RESPONSE_BYTES_MAX, TIMEOUT, held::tryResize))
                 .thenApply(response -> PrometheusResponse.parse(response.statusCode(), response.body()))
@@ -128,7 +129,8 @@ public final class PrometheusClient {
             String environment, String text, long atMillis, ResponseBudget budget, Executor workers) {
         PrometheusServer server = findServer(environment).orElseThrow();
         Reservation held = selecting.reservation();
-        return budget.count(http(server).sendAsync(
+        return budget.count(http(server)
+                        .sendAsync(
                                 createQuery(server, text, atMillis),
                                 head -> new BoundedText(SERIES_BYTES_MAX, TIMEOUT, held::tryResize)))
                 .handleAsync(
@@ -160,7 +162,8 @@ public final class PrometheusClient {
                 .handleAsync(
                         (targets, failure) -> {
                             held.close();
-                            if (failure != null) LOG.debug("event=prometheus-targets-failed server={}", server, failure);
+                            if (failure != null)
+                                LOG.debug("event=prometheus-targets-failed server={}", server, failure);
                             return failure == null ? targets : List.of();
                         },
                         workers);
@@ -200,7 +203,8 @@ public final class PrometheusClient {
 
     private CompletableFuture<AlertRules> fetchAlertRules(PrometheusServer server) {
         HttpRequest.Builder request = createRequest(server, "rules?type=alert&exclude_alerts=true");
-        return http(server).sendAsync(request.build(), head -> new BoundedText(RULES_BYTES_MAX, TIMEOUT))
+        return http(server)
+                .sendAsync(request.build(), head -> new BoundedText(RULES_BYTES_MAX, TIMEOUT))
                 .thenApply(response -> AlertRules.parse(response.statusCode(), response.body()))
                 .exceptionally(failure -> AlertRules.unknown("the rules of Prometheus could not be read ("
                         + Problems.unwrap(failure).getClass().getSimpleName() + ")"));

@@ -67,7 +67,8 @@ record PrometheusResponse(Reading reading, boolean failed) {
     private static PrometheusResponse parseSample(JsonNode sample) {
         double value = sample.path(1).asDouble(Double.NaN);
         if (Double.isFinite(value)) return new PrometheusResponse(new Reading(value, 1, 0, ""), false);
-        return noValue("the query returned " + (sample.has(1) ? quote(sample.path(1).asText()) : "no number"));
+        return noValue(
+                "the query returned " + (sample.has(1) ? quote(sample.path(1).asText()) : "no number"));
     }
 
     /** Shortens a server's text. VictoriaMetrics repeats the query first, and gives the cause last. */

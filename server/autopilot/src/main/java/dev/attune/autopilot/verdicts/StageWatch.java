@@ -294,7 +294,8 @@ final class StageWatch {
 
     private StageReview evaluate(ComparisonGroups sides, SignalScope scope, long minimumMillis, long nowMillis) {
         SortedMap<String, ComparisonSide> all = sides.byScope().getOrDefault(scope, new TreeMap<>());
-        SortedMap<String, ComparisonSide> cohorts = selectImported(scope, protects ? selectSameVersion(scope, all) : all);
+        SortedMap<String, ComparisonSide> cohorts =
+                selectImported(scope, protects ? selectSameVersion(scope, all) : all);
         long elapsed = Math.max(0, nowMillis - changedAtMillis);
         StageEvaluator evaluator = new StageEvaluator(
                 StageEvaluator.DEFAULT.alpha(),

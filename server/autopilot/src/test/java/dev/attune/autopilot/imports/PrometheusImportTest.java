@@ -101,7 +101,8 @@ final class PrometheusImportTest {
             }
             BakeVerdict verdict = Iterables.getOnlyElement(verdicts.values());
             if (setup != ScrapeSetup.RPC_STATUS)
-                assertThat(bake.chooseUndo().write().isPresent()).isEqualTo(verdict.result() == BakeVerdict.Result.WORSE);
+                assertThat(bake.chooseUndo().write().isPresent())
+                        .isEqualTo(verdict.result() == BakeVerdict.Result.WORSE);
             return verdict;
         }
     }
@@ -163,6 +164,23 @@ final class PrometheusImportTest {
             Period recent = read(fleet, log -> Period.sum(log.readRecent()));
             assertThat(recent.instances().get(pod.id).errors()).isZero();
             assertThat(recent.instances().get(pod.id).done()).isPositive();
+        }
+    }
+
+    @Test
+    void refusal_reachesTheDoctor_withTheCauseAtItsEnd() throws IOException {
+        try (ScrapedFleet fleet = new ScrapedFleet(15, 0)) {
+            fleet.refusal = "error in " + "query ".repeat(1_000) + ": too many series";
+            fleet.prepare();
+
+            assertThat(fleet.imports
+                            .find(fleet.nowMillis())
+                            .getFirst()
+                            .finding()
+                            .what())
+                    .contains("status 422: error in query")
+                    .endsWith(": too many series.")
+                    .hasSizeLessThan(500);
         }
     }
 

@@ -23,11 +23,13 @@ public enum ScrapeSetup {
     OTLP(Labels.OTLP, "http_server_request_duration_seconds http_route=/bills http_response_status_code=200|500"),
     OTLP_WITH_DOTS(
             Labels.OTLP, "http.server.request.duration_seconds http.route=/bills http.response.status_code=200|500"),
+    OTLP_WITHOUT_UNITS(Labels.OTLP, "http.server.request.duration http.route=/bills http.response.status_code=200|500"),
     NATIVE_HISTOGRAM(Labels.OPERATOR, Labels.SPRING),
     RPC_STATUS(
             Labels.OPERATOR,
             "rpc_server_call_duration_seconds rpc_system_name=grpc rpc_method=shop.Stock/Get rpc_status_code=OK|UNAUTHENTICATED"),
-    GRPC_PLUGIN(Labels.OPERATOR, "grpc_server_call_duration_seconds grpc_method=shop.Stock/Get grpc_status=OK|INTERNAL"),
+    GRPC_PLUGIN(
+            Labels.OPERATOR, "grpc_server_call_duration_seconds grpc_method=shop.Stock/Get grpc_status=OK|INTERNAL"),
     EXPRESS(Labels.OPERATOR, "http_request_duration_seconds path=/bills status_code=200|500"),
     FLASK(Labels.OPERATOR, "flask_http_request_duration_seconds path=/bills status=200|500"),
     ECHO(Labels.OPERATOR, "echo_request_duration_seconds url=/bills code=200|500"),
@@ -110,7 +112,7 @@ public enum ScrapeSetup {
                 List.of(
                         "target_info " + target + " k8s_pod_name=$pod k8s_namespace_name=shop",
                         "kube_pod_info job=kube namespace=shop pod=$pod pod_ip=$ip");
-            case OTLP_WITH_DOTS -> List.of("target_info " + target + " k8s.pod.ip=$ip");
+            case OTLP_WITH_DOTS, OTLP_WITHOUT_UNITS -> List.of("target_info " + target + " k8s.pod.ip=$ip");
             default -> List.of();
         };
         return series.stream()

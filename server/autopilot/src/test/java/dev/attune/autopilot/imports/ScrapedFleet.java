@@ -49,6 +49,9 @@ public final class ScrapedFleet implements AutoCloseable {
     /** While it is down, Prometheus neither scrapes nor responds. */
     public volatile boolean isDown;
 
+    /** The error with which it refuses every query; empty for none. */
+    volatile String refusal = "";
+
     /** How long samples take to arrive. */
     public int delaySeconds;
 
@@ -193,7 +196,9 @@ public final class ScrapedFleet implements AutoCloseable {
         Map<String, String> named = new HashMap<>(labels);
         named.put("__name__", name);
         prometheus.add(
-                named, nowMillis() - 300, new VirtualPrometheus.Sample(value, sum, nowMillis() + 1_000L * delaySeconds));
+                named,
+                nowMillis() - 300,
+                new VirtualPrometheus.Sample(value, sum, nowMillis() + 1_000L * delaySeconds));
     }
 
     /** Reads the past, as a write does first. */
@@ -213,7 +218,9 @@ public final class ScrapedFleet implements AutoCloseable {
         delay.join();
         String query = form.substring("query=".length(), form.indexOf("&timeout="));
         if (isDown) send(exchange, 503, Json.object());
-        else if (query.length() > QUERY_BYTES_MAX) send(exchange, 422, Json.object().put("error", "too long query"));
+        else if (!refusal.isEmpty()) send(exchange, 422, Json.object().put("error", refusal));
+        else if (query.length() > QUERY_BYTES_MAX)
+            send(exchange, 422, Json.object().put("error", "too long query"));
         else send(exchange, 200, evaluate(query, form.substring(form.indexOf("&time=") + "&time=".length())));
     }
 
@@ -226,8 +233,8 @@ public final class ScrapedFleet implements AutoCloseable {
     }
 
     private synchronized ObjectNode evaluate(String query, String time) {
-        ObjectNode response =
-                prometheus.evaluate(query, new BigDecimal(time).movePointRight(3).longValue(), nowMillis());
+        ObjectNode response = prometheus.evaluate(
+                query, new BigDecimal(time).movePointRight(3).longValue(), nowMillis());
         if (hasEndlessCallees && query.contains("resilience4j")) response.put("padding", "x".repeat(17 << 20));
         return response;
     }

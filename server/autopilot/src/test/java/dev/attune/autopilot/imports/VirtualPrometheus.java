@@ -65,7 +65,8 @@ final class VirtualPrometheus {
     private static void write(ObjectNode series, Map<Long, Sample> samples) {
         samples.forEach((millis, each) -> {
             boolean isNative = !Double.isNaN(each.sum);
-            ArrayNode point = series.withArray(isNative ? "histograms" : "values").addArray();
+            ArrayNode point =
+                    series.withArray(isNative ? "histograms" : "values").addArray();
             point.add(millis / 1_000.0);
             if (isNative)
                 point.addObject()

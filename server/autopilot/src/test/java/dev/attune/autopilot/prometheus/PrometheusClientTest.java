@@ -1,6 +1,7 @@
 package dev.attune.autopilot.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.attune.access.Verb;
@@ -17,6 +18,7 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -106,6 +108,38 @@ final class PrometheusClientTest {
     void onlyOneFiniteNumber_isAResult(String series, String problem) {
         String body = "{\"status\":\"success\",\"data\":{\"resultType\":\"vector\",\"result\":" + series + "}}";
         assertThat(PrometheusResponse.parse(200, body).reading().missing()).contains(problem);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            400 | {"status":"error","error":"=~ is an unsupported matchop"} | status 400: =~ is an unsupported matchop
+            401 | {"error":"Bearer hidden"}                                 | status 401; check --prometheus-headers
+            200 | {"status":"success","warnings":["store b is down"]}       | incomplete result: store b is down
+            200 | {"status":"success","isPartial":true}                     | incomplete result: isPartial
+            200 | <html>                                                    | incomplete result
+            """)
+    void selectionThatFails_hasTheWordsOfTheServer(int status, String body, String words) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        AtomicReference<URI> received = new AtomicReference<>();
+        server.createContext("/", exchange -> {
+            received.set(exchange.getRequestURI());
+            exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(status, 0);
+            exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        server.start();
+        PrometheusClient client = new PrometheusClient();
+        URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/?namespace=shop");
+        client.configure(Map.of("prod", new PrometheusServer(url, Map.of())));
+        ResponseBudget budget = new ResponseBudget(Duration.ofHours(1), () -> {});
+        try {
+            assertThatThrownBy(client.select("prod", "up", 0, budget, Runnable::run)::join)
+                    .hasMessageEndingWith(words);
+            assertThat(received.get()).hasToString("/api/v1/query?namespace=shop");
+        } finally {
+            server.stop(0);
+        }
     }
 
     @Test

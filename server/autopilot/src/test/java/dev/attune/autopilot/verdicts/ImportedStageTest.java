@@ -59,8 +59,10 @@ final class ImportedStageTest {
             assertThat(matched).hasSizeGreaterThanOrEqualTo(3);
             ToLongFunction<ScrapedFleet.Pod> place =
                     each -> CohortOrder.of("prod", seed + 1, new InstanceRef("billing", each.id));
-            ScrapedFleet.Pod canary =
-                    fleet.pods.stream().filter(each -> matched.contains(each.id)).min(Comparator.comparingLong(place)).orElseThrow();
+            ScrapedFleet.Pod canary = fleet.pods.stream()
+                    .filter(each -> matched.contains(each.id))
+                    .min(Comparator.comparingLong(place))
+                    .orElseThrow();
             TreeMap<InstanceRef, Target> targets = new TreeMap<>();
             for (ScrapedFleet.Pod each : fleet.pods) {
                 if (place.applyAsLong(each) < place.applyAsLong(canary)) continue;
@@ -117,8 +119,8 @@ final class ImportedStageTest {
 
     @Test
     void lateSamplesFromBeforeTheWrite_doNotPassIt() throws IOException {
-        Outcome outcome = write(
-                ScrapeSetup.LATE_BY_60_SECONDS, 15, 0, (fleet, canary, second) -> canary.fails = second >= 45);
+        Outcome outcome =
+                write(ScrapeSetup.LATE_BY_60_SECONDS, 15, 0, (fleet, canary, second) -> canary.fails = second >= 45);
 
         assertThat(outcome.verdict.judgement()).as("%s", outcome).isEqualTo(Judgement.DOUBT);
     }

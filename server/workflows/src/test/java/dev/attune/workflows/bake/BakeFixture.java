@@ -111,6 +111,9 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
     /** Whether the past of the applications is still being read from Prometheus. */
     boolean awaitsPast;
 
+    /** How late the traffic shows a change of the keys. */
+    long delayMillis;
+
     Optional<String> gap = Optional.empty();
     String instancePrefix = "i";
     Optional<String> deployment = Optional.empty();
@@ -132,6 +135,7 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
     final ApplyService apply;
 
     private final Map<String, TrafficLog> logs = new HashMap<>();
+    private final Map<String, Map<String, String>> earlierKeys = new HashMap<>();
     private final Map<Long, Runnable> stepReverts = new HashMap<>();
     private BakeRunner runner;
     private long leadingSinceMillis = clock.millis();
@@ -239,7 +243,8 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
     }
 
     private void report(String application) {
-        Map<String, String> keys = readKeys(application);
+        earlierKeys.put(application + clock.millis(), readKeys(application));
+        Map<String, String> keys = earlierKeys.getOrDefault(application + (clock.millis() - delayMillis), Map.of());
         TrafficLog log =
                 logs.computeIfAbsent(application, absent -> new TrafficLog(steps(), steps().at(clock.millis())));
         log.advanceTo(steps().at(clock.millis()));
@@ -314,6 +319,11 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
                 .map(each ->
                         each.application() + " " + each.result() + (each.detail() == null ? "" : ": " + each.detail()))
                 .toList();
+    }
+
+    @Override
+    public long readDelayMillis(InstanceScope application) {
+        return delayMillis;
     }
 
     @Override

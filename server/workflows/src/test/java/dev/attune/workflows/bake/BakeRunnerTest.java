@@ -93,6 +93,17 @@ final class BakeRunnerTest {
     }
 
     @Test
+    void lateSamples_lengthenTheBakeTime_andDelayTheCheckOfItsUndo() {
+        leader.delayMillis = 180_000;
+        leader.setBake(new BakeSettings(180, true));
+        long write = leader.set(ADA, "status", "500");
+        leader.pass(900);
+
+        assertThat(leader.readWrite(write).undone()).isNotNull();
+        assertThat(listEventStates()).containsExactly("undone", "recovered");
+    }
+
+    @Test
     void bakeTime_waitsForThePastFromPrometheus() {
         leader.awaitsPast = true;
         long write = leader.set(ADA, "pool", "1");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @MayBeRerun
 @OnlyInLongRun
 final class NacosClientsIT {
-    private static final List<String> VERSIONS = List.of("1.4.8", "2.5.1", "3.0.3", "3.1.1");
+    private static final List<String> VERSIONS = List.of("1.4.8", "2.5.1", "3.0.3", "3.2.1");
     private static final Duration SOON = Duration.ofMinutes(2);
 
     @TempDir
@@ -96,7 +96,7 @@ final class NacosClientsIT {
             }
             all("remove FILE", "pushed null");
 
-            for (String version : List.of("1.4.8", "3.1.1"))
+            for (String version : List.of("1.4.8", "3.2.1"))
                 try (ClientProgram stranger = client(version, "", "guessed")) {
                     stranger.say("get of-1.4.8.properties");
                     stranger.await("refused 403", SOON);

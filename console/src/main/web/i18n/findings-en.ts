@@ -41,6 +41,7 @@ export const findingTitles = {
   "policy-unsupported": "Policy needs a change",
   "schedule-held": "Schedule on hold",
   "apollo-key-unlimited": "Apollo key for all environments",
+  "yaml-spelling": "YAML values that differ from Spring",
   "plaintext-credentials": "Credentials in plaintext",
   "secret-denied": "Secret denied",
   "secret-key-file-invalid": "Invalid key file",

@@ -41,6 +41,7 @@ export const findingTitles = {
   "policy-unsupported": "调优策略需要修改",
   "schedule-held": "定时发布已挂起",
   "apollo-key-unlimited": "Apollo 密钥不限环境",
+  "yaml-spelling": "与 Spring 读法不同的 YAML 值",
   "plaintext-credentials": "明文凭据",
   "secret-denied": "无权读取密文",
   "secret-key-file-invalid": "密钥文件无效",

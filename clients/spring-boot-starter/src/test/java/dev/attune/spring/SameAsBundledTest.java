@@ -2,6 +2,7 @@ package dev.attune.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.harness.junit.GeneratedYaml;
 import dev.attune.spring.source.AttuneConnection;
 import dev.attune.spring.source.AttunePropertySource;
 import dev.attune.testkit.AttuneExtension;
@@ -28,9 +29,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
@@ -92,42 +97,127 @@ class SameAsBundledTest {
         for (Path each : list(FILES)) {
             Map<String, String> application = Files.isDirectory(each) ? read(each) : single(each);
             files += application.size();
-            String name = each.getFileName().toString().replace('.', '-');
-            Path jar = Files.createDirectory(jars.resolve(name));
-            for (Map.Entry<String, String> file : application.entrySet()) {
-                all.assertThatCode(() -> server.put("test", name, file.getKey(), file.getValue()))
-                        .as(name)
-                        .doesNotThrowAnyException();
-                // Spring Boot has no reader for JSON, but all JSON is YAML.
-                Files.writeString(jar.resolve(file.getKey().replace(".json", ".yaml")), file.getValue());
-            }
-            boolean typed = !application.containsKey("application.json");
-            boolean profiles = application.size() > 1 || application.toString().contains("on-profile");
-            for (String active : profiles ? List.of("", "blue", "blue,green") : List.of("")) {
-                Map<String, Object> bundled = seen(typed, name, active, "spring.config.location", "file:" + jar + "/");
-                Map<String, Object> imported = seen(
-                        typed,
-                        name,
-                        active,
-                        "spring.config.location",
-                        "optional:file:" + jars + "/none/",
-                        "spring.config.import",
-                        "attune:",
-                        "attune.environment",
-                        "test",
-                        "attune.endpoints",
-                        server.endpoint(),
-                        "attune.token",
-                        server.token(),
-                        "attune.start.local-copies",
-                        "false");
-                all.assertThat(imported)
-                        .as(name + " with profiles [" + active + "]")
-                        .isEqualTo(bundled);
-            }
+            compare(all, server, jars, each.getFileName().toString().replace('.', '-'), application);
         }
         all.assertAll();
         assertThat(files).isGreaterThanOrEqualTo(100);
+    }
+
+    @Test
+    void generatedFiles_readAsTheyDoFromTheJar(TestServer server, @TempDir Path jars) throws IOException {
+        SoftAssertions all = new SoftAssertions();
+        for (int seed = 0; seed < 12; seed++) {
+            GeneratedYaml yaml = new GeneratedYaml(seed);
+            Map<String, String> application =
+                    Map.of("application.yaml", yaml.nextFile(), "application-green.yaml", yaml.nextDocument());
+            compare(all, server, jars, "seed-" + seed, application);
+        }
+        all.assertAll();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Switches {
+        @Bean
+        @ConditionalOnProperty("payments.fake")
+        String fakePayments() {
+            return "";
+        }
+
+        @Bean
+        @ConditionalOnProperty(name = "fraud.check", havingValue = "true")
+        String fraudCheck() {
+            return "";
+        }
+    }
+
+    @Test
+    void conditions_holdAsTheyDoInTheJar(TestServer server) throws IOException {
+        Path file = FILES.resolve("switches.yaml");
+        server.put("test", "conditions", "application.yaml", Files.readString(file));
+        try (var bundled = Started.app("conditions", Switches.class, "spring.config.import=file:" + file);
+                var imported = Started.app(server, "conditions", Switches.class)) {
+            assertThat(imported.getBeanNamesForType(String.class))
+                    .containsExactly(bundled.getBeanNamesForType(String.class))
+                    .containsExactly("fraudCheck");
+        }
+    }
+
+    @Test
+    void quotesAlone_changeTheValueOfARunningApplication(TestServer server) throws InterruptedException {
+        server.put("test", "quotes", "application.yaml", "country: NO\n");
+        try (var app = Started.app(server, "quotes", Switches.class)) {
+            assertThat(app.getEnvironment().getProperty("country")).isEqualTo("false");
+            server.put("test", "quotes", "application.yaml", "country: 'NO'\n");
+            Started.until(() -> "NO".equals(app.getEnvironment().getProperty("country")));
+        }
+    }
+
+    @Test
+    void fileOfAnActiveProfile_overridesItsSiblings(TestServer server) throws InterruptedException {
+        server.put("test", "siblings", "application.yaml", "pool: general\n");
+        server.put(
+                "test",
+                "siblings",
+                "db-dev.yaml",
+                "url: dev\nonly: dev\nfraud.check: off\n---\nspring.config.activate.on-profile: never\nurl: never\n");
+        server.put("test", "siblings", "db-prod.yaml", "url: prod\npool: prod\nfraud.check: on\n");
+        server.put("test", "siblings", "db-test.yaml", "url: test\n");
+        Map.of("other", "dev", "prod", "prod", "prod,test", "test", "test,prod", "prod")
+                .forEach((profiles, url) -> {
+                    try (var app =
+                            Started.app(server, "siblings", Switches.class, "spring.profiles.active=" + profiles)) {
+                        assertThat(List.of("url", "pool", "only"))
+                                .as(profiles)
+                                .map(app.getEnvironment()::getProperty)
+                                .containsExactly(url, "general", "dev");
+                    }
+                });
+        // The profile is not known before the import.
+        server.put("test", "siblings", "application.yaml", "spring.profiles.active: prod\n");
+        try (var app = Started.app(server, "siblings", Switches.class)) {
+            assertThat(app.getEnvironment().getProperty("url")).isEqualTo("prod");
+            assertThat(app.getBeanNamesForType(String.class)).containsExactly("fraudCheck");
+            server.put("test", "siblings", "db-prod.yaml", "url: moved\npool: prod\nfraud.check: on\n");
+            Started.until(() -> "moved".equals(app.getEnvironment().getProperty("url")));
+        }
+    }
+
+    private static void compare(
+            SoftAssertions all, TestServer server, Path jars, String name, Map<String, String> application)
+            throws IOException {
+        Path jar = Files.createDirectory(jars.resolve(name));
+        for (Map.Entry<String, String> file : application.entrySet()) {
+            all.assertThatCode(() -> server.put("test", name, file.getKey(), file.getValue()))
+                    .as(name)
+                    .doesNotThrowAnyException();
+            // Spring Boot has no reader for JSON, but all JSON is YAML.
+            Files.writeString(jar.resolve(file.getKey().replace(".json", ".yaml")), file.getValue());
+        }
+        boolean typed = !application.containsKey("application.json");
+        boolean profiles = application.size() > 1 || application.toString().contains("on-profile");
+        for (String active : profiles ? List.of("", "blue", "blue,green") : List.of("")) {
+            Map<String, Object> bundled = seen(typed, name, active, "spring.config.location", "file:" + jar + "/");
+            Map<String, Object> imported = seen(
+                    typed,
+                    name,
+                    active,
+                    "spring.config.location",
+                    "optional:file:" + jars + "/none/",
+                    "spring.config.import",
+                    "attune:",
+                    "attune.environment",
+                    "test",
+                    "attune.endpoints",
+                    server.endpoint(),
+                    "attune.token",
+                    server.token(),
+                    "attune.start.local-copies",
+                    "false");
+            all.assertThat(imported)
+                    .as(name + " with profiles [" + active + "]")
+                    .isEqualTo(bundled);
+        }
     }
 
     private static List<Path> list(Path folder) throws IOException {

@@ -52,7 +52,7 @@ class SourcesTest {
             assertThat(value(plain, "a")).isEqualTo("1");
             assertThat(value(plain, "cache.size")).isEqualTo("1");
             assertThat(value(plain, "db.url")).isEqualTo("plain");
-            assertThat(value(plain, "flag")).isEqualTo("on");
+            assertThat(value(plain, "flag")).isEqualTo("true");
             assertThat(list(plain, "hosts")).containsExactly("a", "b", "c");
         }
         try (ConfigurableApplicationContext blue =

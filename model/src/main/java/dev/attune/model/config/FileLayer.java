@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file the address of the file
  * @param release the release number
- * @param text the content, byte for byte as it was released
+ * @param text the content as it was released. YAML has a tag before each value that loses its spelling in Spring, as in {@code !!bool no}
  * @param keys the file's own flattened keys, unresolved; null for a format without keys
  * @param replaced replacements for parts of the values: decrypted secrets and values of other files. As in
  *     {@code keys}, a second dollar sign escapes literal text

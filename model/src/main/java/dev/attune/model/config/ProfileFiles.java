@@ -1,5 +1,6 @@
 package dev.attune.model.config;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -37,6 +38,26 @@ public final class ProfileFiles {
                 })
                 .sorted(STRONGEST_FIRST)
                 .toList();
+    }
+
+    /**
+     * Returns the result of {@link #select} with each file that is named after an active profile before its siblings, so that {@code db-prod.yaml}
+     * overrides {@code db-dev.yaml}. The last profile wins.
+     */
+    public static List<String> preferActive(List<String> selected, Collection<String> profiles) {
+        List<String> ordered = new ArrayList<>(selected);
+        for (String profile : profiles)
+            for (int i = selected.size() - 1; i >= 0; i--) {
+                String file = selected.get(i);
+                String stem = stem(file);
+                if (profile.isEmpty() || !stem.endsWith("-" + profile)) continue;
+                String prefix = stem.substring(0, stem.length() - profile.length());
+                int first = 0;
+                while (!ordered.get(first).startsWith(prefix)) first++;
+                ordered.remove(file);
+                ordered.add(first, file);
+            }
+        return ordered;
     }
 
     /** Returns for each file of a profile those that have its name without the profile, highest precedence first. */

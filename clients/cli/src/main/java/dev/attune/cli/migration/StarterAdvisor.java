@@ -126,7 +126,6 @@ final class StarterAdvisor {
                             + ": with the starter, applications that have no such file get this public"
                             + " namespace only if they import attune:" + application + "/" + each);
         });
-        notes.addAll(SpelledValues.describe(imported));
         return notes;
     }
 
@@ -175,7 +174,6 @@ final class StarterAdvisor {
             notes.add(
                     "Shared dataIds are guessed from their names. In spring.config.import, list a service's shared-configs, then its"
                             + " extension-configs, and its own dataId last.");
-        notes.addAll(SpelledValues.describe(imported));
         return notes;
     }
 

@@ -133,11 +133,11 @@ final class StarterAdvisorTest {
                                 SourceSystem.NACOS,
                                 Map.of(
                                         "G/common.yml",
-                                        "{version: 1.10, mode: on, quoted: '2.50', rate: 1.5, plain: true}\n",
+                                        "plain: true\n",
                                         "G/common-dev.yml",
                                         "added: 1\n",
                                         "G/orders.yml",
                                         "a: 1\n"))))
-                .contains("read as a string, mode, version would change", "also loads common-dev.yml", "It sets added");
+                .contains("also loads common-dev.yml", "It sets added");
     }
 }

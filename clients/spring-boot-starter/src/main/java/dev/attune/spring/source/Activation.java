@@ -2,7 +2,6 @@ package dev.attune.spring.source;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -22,19 +21,24 @@ import org.springframework.core.env.PropertySource;
 final class Activation {
     private static final String ACTIVATE = "spring.config.activate";
 
-    private final Set<String> profiles;
+    private final List<String> profiles;
     private final @Nullable CloudPlatform platform;
     private final PropertySourcesPlaceholdersResolver placeholders;
 
     Activation(ConfigurableEnvironment environment) {
         String[] active = environment.getActiveProfiles();
-        this.profiles = Set.of(active.length > 0 ? active : environment.getDefaultProfiles());
+        this.profiles = List.of(active.length > 0 ? active : environment.getDefaultProfiles());
         this.platform = CloudPlatform.getActive(environment);
         List<PropertySource<?>> others = new ArrayList<>();
         for (PropertySource<?> each : environment.getPropertySources())
             if (!(each.getSource() instanceof AttuneConnection)
                     && !ConfigurationPropertySources.isAttachedConfigurationPropertySource(each)) others.add(each);
         this.placeholders = new PropertySourcesPlaceholdersResolver(others);
+    }
+
+    /** Returns the active profiles; the last one takes precedence. */
+    List<String> profiles() {
+        return profiles;
     }
 
     boolean counts(PropertyDocument document) {

@@ -439,6 +439,12 @@ public final class AttuneConnection implements AutoCloseable {
         return trial.get();
     }
 
+    /** Applies the active profiles to the order of the files. */
+    void orderFiles(ConfigurableEnvironment environment) {
+        Activation activation = new Activation(environment);
+        imports.values().forEach(each -> each.order(environment, activation));
+    }
+
     /** Starts updating the property sources of this environment, which must be complete. */
     public void follow(ConfigurableEnvironment environment) {
         Activation activation = new Activation(environment);

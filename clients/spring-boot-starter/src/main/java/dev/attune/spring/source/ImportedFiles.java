@@ -6,6 +6,7 @@ import dev.attune.client.config.ConfigSnapshot;
 import dev.attune.client.config.KeptKeys;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.NewPlaceholders;
+import dev.attune.model.config.ProfileFiles;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -113,6 +114,12 @@ final class ImportedFiles {
         layout = new Layout(List.copyOf(there), activation);
     }
 
+    /** Takes over early if the profiles reorder the files, because Spring has dropped the sources of inactive documents by their positions. */
+    void order(ConfigurableEnvironment environment, Activation activation) {
+        List<String> files = listFiles(view().state());
+        if (!files.equals(ProfileFiles.preferActive(files, activation.profiles()))) follow(environment, activation);
+    }
+
     /** Adds property sources until there is one for each document of a snapshot, plus a spare. */
     synchronized void makeRoom(ConfigSnapshot state, List<MutablePropertySources> environments) {
         Layout now = layout;
@@ -158,9 +165,18 @@ final class ImportedFiles {
 
     /** Returns the documents for all profiles. */
     private List<PropertyDocument> listAll(ConfigSnapshot state) {
-        return selection.of(state.files().keySet()).stream()
+        return listFiles(state).stream()
                 .flatMap(file -> listAll(state, file).stream())
                 .toList();
+    }
+
+    /** Returns the selected files, highest precedence first. */
+    private List<String> listFiles(ConfigSnapshot state) {
+        Activation activation = layout.activation();
+        List<String> files = selection.of(state.files().keySet());
+        return activation == null || selection.profile() != null
+                ? files
+                : ProfileFiles.preferActive(files, activation.profiles());
     }
 
     /** A rejected or retained key comes from the release that has its last accepted value. */
@@ -187,7 +203,7 @@ final class ImportedFiles {
         Set<String> changed = changed(change);
         Map<String, String> removed = new HashMap<>();
         Set<ConfigurationPropertyName> overriding = new HashSet<>();
-        for (String file : selection.of(change.before().files().keySet())) {
+        for (String file : listFiles(change.before())) {
             Set<ConfigurationPropertyName> remaining = new HashSet<>(overriding);
             listActiveKeys(change.after(), file).forEach(key -> remaining.add(nameOfWhole(key)));
             boolean deleted = !change.after().files().containsKey(file);

@@ -13,8 +13,8 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Restores the original spelling of YAML values that parsing would change: the country code {@code NO} would become
- * {@code false}, and version {@code 1.10} would become {@code 1.1}. The values still bind to booleans and numbers.
+ * Restores the spelling of YAML values such as {@code NO} and {@code 1.10} that earlier versions have stored, because applications depend on it.
+ * The server puts a tag before all others, as in {@code !!bool NO}, so these stay as Spring reads them.
  */
 final class Spelling {
     // yes, no, on, off; decimals.

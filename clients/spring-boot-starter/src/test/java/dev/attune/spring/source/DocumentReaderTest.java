@@ -53,7 +53,9 @@ final class DocumentReaderTest {
     }
 
     @Test
-    void spellingThatIsAnotherTextOnceRead_isKept() {
+    void spelling_isKeptUnlessTheServerHasTaggedTheValue() {
+        assertThat(yaml("a: !!bool NO\nb: [!!float 1.10, off]\n"))
+                .isEqualTo(Map.of("a", "false", "b[0]", "1.1", "b[1]", "off"));
         assertThat(yaml("country: NO\nversion: 1.10\nflow: [off, 2.50]\n'a 漢🚀': 1.0\nb: {c: yes}\n"))
                 .isEqualTo(Map.of(
                         "country", "NO", "version", "1.10", "flow[0]", "off", "flow[1]", "2.50", "a 漢🚀", "1.0", "b.c",

@@ -5,6 +5,7 @@ import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.Part;
+import dev.attune.config.format.PlainScalar;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -116,6 +117,8 @@ final class DocumentEditor {
 
     /** Sets a value. Without a requested type it keeps the old type if the value has a spelling of that type. */
     Document set(String key, String value, @Nullable LiteralType requested) {
+        if (requested == null && file.format() == Format.YAML && PlainScalar.isMeantAsText(key, value) && !isList(key))
+            return write(key, value, LiteralType.STRING);
         if (requested == null && value.equals(part.keys().get(key))) return file;
         if (!hasTypes()) return write(key, value, LiteralType.STRING);
         if (requested == null) return write(key, value, chooseType(key, value));

@@ -7,6 +7,7 @@ import dev.attune.model.text.UnreadableTextException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,12 @@ public final class Documents {
     private static final int DOCUMENTS_MAX = 256;
 
     private Documents() {}
+
+    /** Converts flattened keys to nested objects and lists. The function makes the node for a key and its value. */
+    public static JsonNode nest(
+            Map<String, String> keys, BiFunction<String, String, JsonNode> leaf, ParseLimits limits) {
+        return Trees.nested(keys, leaf, new TreeBudget(limits));
+    }
 
     /**
      * Returns the keys of a stored file as {@link Document#keys} does: flattened ({@code a.b}, {@code a[0].c}) and in

@@ -11,6 +11,7 @@ import dev.attune.model.config.KeyPath;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
@@ -82,6 +83,10 @@ final class Trees {
      * is not split. Elements form a list only if their indexes start at 0 and have no gap.
      */
     static JsonNode nested(Map<String, String> keys, TreeBudget budget) {
+        return nested(keys, (key, value) -> NODES.textNode(value), budget);
+    }
+
+    static JsonNode nested(Map<String, String> keys, BiFunction<String, String, JsonNode> leaf, TreeBudget budget) {
         ObjectNode root = NODES.objectNode();
         keys.forEach((key, value) -> {
             ObjectNode at = root;
@@ -95,7 +100,7 @@ final class Trees {
                 at = below instanceof ObjectNode object ? object : at.putObject(names.get(depth));
             }
             String rest = KeyPath.join(names.subList(depth, names.size()));
-            if (!at.has(rest)) at.put(rest, value);
+            if (!at.has(rest)) at.set(rest, leaf.apply(key, value));
         });
         return lists(root);
     }

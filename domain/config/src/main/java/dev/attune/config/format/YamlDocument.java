@@ -42,7 +42,7 @@ final class YamlDocument {
     private static final Pattern MISTYPED_KEY = Pattern.compile("[^\\s:=：＝]++\\s*+(?:[=：＝]|:(?!//))");
 
     // Never modified after construction, so it is thread-safe.
-    private static final Resolver TAGS = new Resolver();
+    static final Resolver TAGS = new Resolver();
 
     private final FlatKeys keys;
     private final TreeBudget budget;

@@ -49,6 +49,26 @@ public final class YamlScalar {
         return scalar.getTag().equals(Tag.BOOL) ? tree(scalar).asText() : text(scalar);
     }
 
+    /** Returns the value of Spring's loader as a string. */
+    static String readAsSpring(ScalarNode scalar) {
+        String text = normalize(scalar);
+        if (!scalar.getTag().equals(Tag.FLOAT) || text.length() > DIGITS_MAX) return text;
+        try {
+            String[] parts = text.replace("_", "").split(":", -1);
+            double size = 0;
+            for (int i = 0; i < parts.length; i++)
+                size += Math.abs(Double.parseDouble(parts[parts.length - 1 - i])) * Math.pow(60, i);
+            return Double.isFinite(size) ? Double.toString(scalar.getValue().startsWith("-") ? -size : size) : text;
+        } catch (NumberFormatException e) {
+            return text;
+        }
+    }
+
+    /** Returns whether Spring's loader gives another value than {@link #text}, apart from the letter case of {@code true} and {@code false}. */
+    static boolean differsInSpring(ScalarNode scalar) {
+        return !readAsSpring(scalar).equalsIgnoreCase(text(scalar));
+    }
+
     /** Returns whether {@link #normalize} would change this value if it were unquoted. */
     static boolean isBooleanSynonym(String value) {
         return BOOLEAN_SYNONYM.matcher(value).matches();

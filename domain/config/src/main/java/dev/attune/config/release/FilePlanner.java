@@ -113,7 +113,8 @@ public final class FilePlanner {
         return release(
                 file,
                 Optional.of(present),
-                new Content(earlier.release().text(), earlier.declaredFormat(), earlier.tuned()),
+                new Content(earlier.release().text(), earlier.declaredFormat(), earlier.tuned())
+                        .withSpelled(earlier.spelled()),
                 bound,
                 ReleaseKind.ROLLBACK,
                 described);
@@ -195,6 +196,7 @@ public final class FilePlanner {
                                                         metadata.has(Exemption.EMERGENCY),
                                                         new LayerFacts(keys, 0, 0),
                                                         text.tuned())
+                                                .withSpelled(text.spelled())
                                                 .encode()),
                                 Operation.Put.of(FileKeys.pointer(file), moved.encode()))),
                 release,
@@ -444,6 +446,7 @@ public final class FilePlanner {
                         metadata.has(Exemption.EMERGENCY),
                         LayerFacts.NONE,
                         hashed.tuned())
+                .withSpelled(hashed.spelled())
                 .encode();
         List<Operation> puts = List.of(
                 Operation.Put.of(FileKeys.release(file, number), record),
@@ -457,14 +460,15 @@ public final class FilePlanner {
         return false;
     }
 
-    /** The bytes of a release with their hash, their format unless the file name implies it, and {@link StoredRelease#tuned}. */
+    /** The bytes of a release with their hash, their format unless the file name implies it, {@link StoredRelease#tuned} and {@link StoredRelease#spelled}. */
     public record Content(
             Bytes bytes,
             String sha256,
             @Nullable Format declaredFormat,
-            @Nullable TunedValues tuned) {
+            @Nullable TunedValues tuned,
+            @Nullable Set<String> spelled) {
         Content(Bytes bytes, @Nullable Format declaredFormat, @Nullable TunedValues tuned) {
-            this(bytes, Digests.sha256(bytes), declaredFormat, tuned);
+            this(bytes, Digests.sha256(bytes), declaredFormat, tuned, null);
         }
 
         public Content(Document content, @Nullable TunedValues tuned) {
@@ -477,7 +481,13 @@ public final class FilePlanner {
 
         /** Returns this content with no tuned value in these keys. */
         public Content declaring(KeySet keys) {
-            return tuned == null ? this : new Content(bytes, sha256, declaredFormat, tuned.without(keys::contains));
+            return tuned == null
+                    ? this
+                    : new Content(bytes, sha256, declaredFormat, tuned.without(keys::contains), spelled);
+        }
+
+        public Content withSpelled(@Nullable Set<String> ids) {
+            return new Content(bytes, sha256, declaredFormat, tuned, ids);
         }
     }
 

@@ -49,14 +49,15 @@ public record MergedCopy(
                 Digests.md5(content.bytes()),
                 content.bytes());
         return new StoredRelease(
-                release,
-                checked.bindings().values(),
-                false,
-                true,
-                content.declaredFormat(),
-                false,
-                facts,
-                content.tuned());
+                        release,
+                        checked.bindings().values(),
+                        false,
+                        true,
+                        content.declaredFormat(),
+                        false,
+                        facts,
+                        content.tuned())
+                .withSpelled(content.spelled());
     }
 
     private long findParent(RolloutLock write, Pointer origin) {

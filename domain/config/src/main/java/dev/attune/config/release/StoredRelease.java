@@ -7,7 +7,9 @@ import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.ParseLimits;
+import dev.attune.config.format.PlainScalar;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.format.SpringScalars;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.resolve.References;
 import dev.attune.model.Bytes;
@@ -42,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param emergency whether it bypassed approvals and freeze windows
  * @param tuned null if an earlier version wrote it without them
  * @param withholds whether it has a secret without a value that programs do not get. The releases of earlier versions deliver it empty
+ * @param spelled the ids of the {@link SpringScalars} that keep their spelling; null for all, as in the releases of earlier versions
  */
 public record StoredRelease(
         Release release,
@@ -52,7 +55,8 @@ public record StoredRelease(
         boolean emergency,
         LayerFacts layer,
         @Nullable TunedValues tuned,
-        boolean withholds) {
+        boolean withholds,
+        @Nullable Set<String> spelled) {
     // These flags follow the bindings. The first format has none.
     private static final int PLACEHOLDERS_LEFT = 1;
     private static final int GRAY = 2;
@@ -61,11 +65,13 @@ public record StoredRelease(
     private static final int LAYER_FOLLOWS = 16;
     private static final int TUNED_FOLLOW = 32;
     private static final int WITHHOLDS = 64;
+    private static final int SPELLED_FOLLOW = 128;
 
     public StoredRelease {
         bindings = bindings.isEmpty()
                 ? Collections.emptyMap()
                 : Collections.unmodifiableMap(new LinkedHashMap<>(bindings));
+        if (spelled != null) spelled = Collections.unmodifiableSet(new TreeSet<>(spelled));
     }
 
     /** Creates a new release. */
@@ -88,7 +94,8 @@ public record StoredRelease(
                 layer,
                 tuned,
                 SecretSyntax.hasUnset(release.text())
-                        || bindings.values().stream().anyMatch(SecretSyntax::hasUnset));
+                        || bindings.values().stream().anyMatch(SecretSyntax::hasUnset),
+                null);
     }
 
     /** Creates a release for all instances. */
@@ -115,7 +122,8 @@ public record StoredRelease(
                 Digests.sha256(text),
                 Digests.md5(text),
                 text);
-        return new StoredRelease(edited, bindings, fixed, gray, declaredFormat, emergency, layer, tuned);
+        return new StoredRelease(edited, bindings, fixed, gray, declaredFormat, emergency, layer, tuned)
+                .withSpelled(spelled);
     }
 
     /** Returns the release as programs get it. Fails as {@link WithheldSecrets#remove} does. */
@@ -127,11 +135,23 @@ public record StoredRelease(
 
     /** Returns a copy whose references have other values. */
     public StoredRelease withBindings(Map<String, String> values) {
-        return new StoredRelease(release, values, fixed, gray, declaredFormat, emergency, layer, tuned);
+        return new StoredRelease(release, values, fixed, gray, declaredFormat, emergency, layer, tuned)
+                .withSpelled(spelled);
     }
 
     public StoredRelease withTuned(@Nullable TunedValues values) {
-        return new StoredRelease(release, bindings, fixed, gray, declaredFormat, emergency, layer, values);
+        return new StoredRelease(release, bindings, fixed, gray, declaredFormat, emergency, layer, values)
+                .withSpelled(spelled);
+    }
+
+    public StoredRelease withSpelled(@Nullable Set<String> ids) {
+        return new StoredRelease(
+                release, bindings, fixed, gray, declaredFormat, emergency, layer, tuned, withholds, ids);
+    }
+
+    /** Returns whether Spring applications get this value of the content as it is written. */
+    public boolean keepsSpelling(PlainScalar value) {
+        return spelled == null || spelled.contains(value.id());
     }
 
     /** See {@link TunedValues#compare}. Returns no key unless both releases store their tuned values. */
@@ -229,7 +249,8 @@ public record StoredRelease(
                 | (emergency ? EMERGENCY : 0)
                 | (gray ? LAYER_FOLLOWS : 0)
                 | (tuned == null ? 0 : TUNED_FOLLOW)
-                | (withholds ? WITHHOLDS : 0);
+                | (withholds ? WITHHOLDS : 0)
+                | (spelled == null ? 0 : SPELLED_FOLLOW);
         if (!bindings.isEmpty() || marks != 0) {
             out.varint(bindings.size());
             bindings.forEach((name, value) -> out.text(name).text(value));
@@ -238,6 +259,10 @@ public record StoredRelease(
         if (declaredFormat != null) out.text(declaredFormat.word());
         if (gray) layer.write(out);
         if (tuned != null) tuned.write(out);
+        if (spelled != null) {
+            out.varint(spelled.size());
+            spelled.forEach(out::text);
+        }
         return out.toBytes();
     }
 
@@ -259,7 +284,14 @@ public record StoredRelease(
                 (marks & EMERGENCY) != 0,
                 readLayer(in, marks, release),
                 (marks & TUNED_FOLLOW) == 0 ? null : TunedValues.read(in),
-                (marks & WITHHOLDS) != 0);
+                (marks & WITHHOLDS) != 0,
+                (marks & SPELLED_FOLLOW) == 0 ? null : readSpelled(in));
+    }
+
+    private static Set<String> readSpelled(Decoder in) {
+        Set<String> ids = new TreeSet<>();
+        for (int left = in.count(1); left > 0; left--) ids.add(in.text());
+        return ids;
     }
 
     private static LayerFacts readLayer(Decoder in, int marks, Release release) {

@@ -181,11 +181,12 @@ final class EnvironmentRoutes implements Routes {
                 read(request, parts.group(1), parts.group(2), label),
                 List.of("merged", file, Boolean.toString(resolved)),
                 found -> {
-                    Map<String, String> keys = MergedText.keys(sources.parse(found, resolved), resolved);
+                    List<PropertySources.Source> all = sources.parse(found, resolved);
+                    Map<String, String> keys = MergedText.keys(all, resolved);
                     return switch (parts.group(3)) {
                         case "properties" -> text(MergedText.properties(keys));
-                        case "json" -> Reply.bytes(200, "application/json", Bytes.utf8(MergedText.json(keys)));
-                        default -> text(MergedText.yaml(keys));
+                        case "json" -> Reply.bytes(200, "application/json", Bytes.utf8(MergedText.json(keys, all)));
+                        default -> text(MergedText.yaml(keys, all));
                     };
                 });
     }

@@ -1,24 +1,37 @@
 package dev.attune.facades.spring;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.attune.config.format.Document;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.BigIntegerNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.attune.config.format.Documents;
+import dev.attune.config.format.WrittenNode.Kind;
 import dev.attune.config.resolve.ExpansionLimit;
-import dev.attune.facades.PropertiesText;
 import dev.attune.http.Json;
-import dev.attune.model.Bytes;
 import dev.attune.model.config.MergedKeys;
 import dev.attune.model.config.PackedKeys;
 import dev.attune.model.config.Placeholders;
 import dev.attune.services.memory.NodeLimits;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.Yaml;
 
 /** Merges an application's property sources, by precedence, into one file. */
 final class MergedText {
-    private static final String PLAIN = "[A-Za-z_][A-Za-z0-9_./-]*|-?(0|[1-9][0-9]*)(\\.[0-9]+)?";
-    private static final String WORD_WITH_A_MEANING = "(?i)null|y|n|yes|no|on|off";
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final Pattern BOOLEAN = Pattern.compile("(?i)true|false");
+    private static final Pattern WHOLE = Pattern.compile("-?[0-9]+");
+    private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9]{1,100}(\\.[0-9]{1,100})?([eE][-+]?[0-9]{1,3})?");
 
     private MergedText() {}
 
@@ -47,55 +60,44 @@ final class MergedText {
         return text.toString();
     }
 
-    static String json(Map<String, String> keys) {
-        return Json.write(tree(keys)).toUtf8();
+    static String json(Map<String, String> keys, List<PropertySources.Source> sources) {
+        return Json.write(nest(keys, sources, false)).toUtf8();
     }
 
-    static String yaml(Map<String, String> keys) {
-        StringBuilder text = new StringBuilder();
-        if (keys.isEmpty()) return "{}\n";
-        JsonNode tree = tree(keys);
+    static String yaml(Map<String, String> keys, List<PropertySources.Source> sources) {
+        JsonNode tree = nest(keys, sources, true);
         ExpansionLimit.forResolvedValues(NodeLimits.parsing()).countText(measureIndentation(tree, 0));
-        write(text, tree, "");
-        return text.toString();
+        DumperOptions options = new DumperOptions();
+        options.setNonPrintableStyle(DumperOptions.NonPrintableStyle.ESCAPE);
+        options.setSplitLines(false);
+        return new Yaml(options).dumpAsMap(MAPPER.convertValue(tree, Map.class));
     }
 
     private static long measureIndentation(JsonNode node, int indent) {
-        long spaces = 0;
+        long spaces = node.isTextual() ? indent * node.asText().lines().skip(1).count() : 0;
         for (JsonNode each : node) spaces += indent + measureIndentation(each, indent + 2);
         return spaces;
     }
 
-    private static JsonNode tree(Map<String, String> keys) {
-        return Document.stored("merged.properties", Bytes.utf8(PropertiesText.of(keys)), NodeLimits.parsing())
-                .tree();
-    }
-
-    private static void write(StringBuilder text, JsonNode node, String indent) {
-        if (node.isObject())
-            node.properties().forEach(each -> {
-                text.append(indent).append(scalar(each.getKey())).append(':');
-                below(text, each.getValue(), indent);
-            });
-        else
-            for (JsonNode each : node) {
-                text.append(indent).append('-');
-                below(text, each, indent);
-            }
-    }
-
-    private static void below(StringBuilder text, JsonNode node, String indent) {
-        if (node.isValueNode()) {
-            text.append(' ').append(scalar(node.asText())).append('\n');
-            return;
+    private static JsonNode nest(Map<String, String> keys, List<PropertySources.Source> sources, boolean yaml) {
+        ExpansionLimit.forResolvedValues(NodeLimits.parsing()).countText(PackedKeys.countCharacters(keys));
+        Map<String, Kind> kinds = new HashMap<>();
+        for (PropertySources.Source source : sources) {
+            Map<String, Kind> own = source.kinds().get();
+            for (String key : source.keys().keySet()) kinds.putIfAbsent(key, own.getOrDefault(key, Kind.STRING));
         }
-        text.append('\n');
-        write(text, node, indent + "  ");
+        return Documents.nest(
+                keys, (key, value) -> toNode(value, kinds.getOrDefault(key, Kind.STRING), yaml), NodeLimits.parsing());
     }
 
-    /** Quotes a string as JSON if necessary, which is also valid YAML. */
-    private static String scalar(String value) {
-        boolean plain = value.matches(PLAIN) && !value.matches(WORD_WITH_A_MEANING);
-        return plain ? value : Json.write(value).toUtf8();
+    /** A decimal that has kept its spelling, such as {@code 1.10}, is a string in JSON, whose readers would drop the zero. */
+    private static JsonNode toNode(String value, Kind kind, boolean yaml) {
+        if (kind == Kind.BOOLEAN && BOOLEAN.matcher(value).matches())
+            return BooleanNode.valueOf(Boolean.parseBoolean(value));
+        if (kind != Kind.NUMBER || !NUMBER.matcher(value).matches()) return TextNode.valueOf(value);
+        if (WHOLE.matcher(value).matches()) return BigIntegerNode.valueOf(new BigInteger(value));
+        double number = Double.parseDouble(value);
+        if (Double.toString(number).equals(value)) return DoubleNode.valueOf(number);
+        return yaml ? DecimalNode.valueOf(new BigDecimal(value)) : TextNode.valueOf(value);
     }
 }

@@ -1,10 +1,13 @@
 package dev.attune.facades.spring;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import dev.attune.access.Principal;
 import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Part;
+import dev.attune.config.format.SpringScalars;
+import dev.attune.config.format.WrittenNode;
 import dev.attune.config.resolve.ExpansionLimit;
 import dev.attune.facades.FollowedFiles;
 import dev.attune.facades.ServedText;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -54,8 +58,12 @@ final class PropertySources {
         this.verbatimBooleans = verbatimBooleans;
     }
 
-    /** One property source: its name and its keys. */
-    record Source(String name, Map<String, String> keys) {}
+    /**
+     * One property source.
+     *
+     * @param kinds returns the types of its values, for which it may parse the file again
+     */
+    record Source(String name, Map<String, String> keys, Supplier<Map<String, WrittenNode.Kind>> kinds) {}
 
     /**
      * The files that were read for a client.
@@ -150,14 +158,18 @@ final class PropertySources {
     private void documents(FileLayer layer, Set<String> active, boolean escaped, Consumer<Source> sources) {
 
         Document document = Document.of(layer, NodeLimits.parsing());
-        List<Part> documents = verbatimBooleans ? document.documents() : document.normalizeBooleans();
+        List<Part> documents = SpringScalars.read(document, verbatimBooleans);
+        Supplier<List<Map<String, WrittenNode.Kind>>> kinds =
+                Suppliers.memoize(() -> SpringScalars.listKinds(Document.of(layer, NodeLimits.parsing())));
         for (int i = documents.size() - 1; i >= 0; i--) {
             if (!document.documents().get(i).isFor(active)) continue;
             Map<String, String> keys = new LinkedHashMap<>();
             documents.get(i).keys().forEach((key, value) -> keys.put(key, filled(layer, value, escaped)));
             keys.keySet().removeIf(key -> key.startsWith("attune.import"));
             String place = documents.size() == 1 ? "" : " (document #" + i + ")";
-            sources.accept(new Source("attune:" + layer.file() + place, keys));
+            int index = i;
+            sources.accept(new Source(
+                    "attune:" + layer.file() + place, keys, () -> kinds.get().get(index)));
         }
     }
 

@@ -154,7 +154,7 @@ final class SpringConfigTest {
         String yaml = "a: on\nb: [NO, True]\nc: 'yes'\nd: 1.10";
         server.release("switches", "application.yaml", yaml);
         assertThat(get("/switches/default", "Accept", "*/*"))
-                .contains("{\"a\":\"true\",\"b[0]\":\"false\",\"b[1]\":\"true\",\"c\":\"yes\",\"d\":\"1.10\"}");
+                .contains("{\"a\":\"true\",\"b[0]\":\"false\",\"b[1]\":\"true\",\"c\":\"yes\",\"d\":\"1.1\"}");
 
         try (RunningFacade verbatim =
                 new RunningFacade(new SpringConfig(), directory, Map.of("booleans", "verbatim"))) {
@@ -162,6 +162,24 @@ final class SpringConfigTest {
             assertThat(verbatim.call("GET", "/switches/default", "", "X-Config-Token", "reader"))
                     .contains("\"a\":\"on\",\"b[0]\":\"NO\"");
         }
+    }
+
+    @Test
+    void mergedFiles_keepTheTypesOfEachFormat() throws Exception {
+        server.release("typed", "application.yaml", "enabled: no\nversion: '1.10'\nword: 'true'\nlist: [5, 0.50]\n");
+        server.release("typed", "application.json", "{\"fast\": true, \"rate\": 1.50, \"zip\": \"7\"}");
+        server.release("typed", "application.properties", "port=80\n");
+
+        assertThat(get("/typed-default.json", "Accept", "*/*"))
+                .contains(
+                        "\"enabled\":false",
+                        "\"word\":\"true\"",
+                        "[5,0.5]",
+                        "\"fast\":true",
+                        "\"zip\":\"7\"",
+                        "\"port\":\"80\"");
+        assertThat(get("/typed-default.yml", "Accept", "*/*"))
+                .contains("enabled: false\n", "version: '1.10'\n", "word: 'true'\n", "rate: 1.50\n", "port: '80'\n");
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.attune.services.instances.LaggingInstances;
 import dev.attune.services.instances.OverdueRestarts;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.notify.delivery.FailingChannels;
+import dev.attune.services.problems.CurrentReleaseScan;
 import dev.attune.services.problems.MissingUpgrades;
 import dev.attune.services.problems.ProblemMonitor;
 import dev.attune.services.problems.ProblemRecorder;
@@ -25,6 +26,7 @@ import dev.attune.services.problems.ProblemSources;
 import dev.attune.services.rollouts.RolloutParts;
 import dev.attune.services.secrets.PlaintextCredentials;
 import dev.attune.services.subscribe.SubscriptionService;
+import dev.attune.services.upgrade.KeptSpellings;
 import dev.attune.services.upgrade.UpgradeService;
 import dev.attune.transport.PeerTransport;
 import dev.attune.workflows.apply.FailingSources;
@@ -130,9 +132,12 @@ final class ProblemWiring {
                 () -> instances.drainDepartures(use -> tokens.recordDeparture(use, clock.millis())));
         everyNode.every(
                 FileUseRecorder.ROUND_SECONDS, "file-uses", new FileUseRecorder(store, instances, clock)::runRound);
-        PlaintextCredentials credentials = new PlaintextCredentials(store);
+        CurrentReleaseScan credentials = PlaintextCredentials.createScan(store);
         shared.add("credentials", credentials);
         everyNode.every(ROUND_SECONDS, "plaintext-credentials", credentials::runRound);
+        CurrentReleaseScan spellings = KeptSpellings.createScan(store);
+        shared.add("spellings", spellings);
+        everyNode.every(ROUND_SECONDS, "yaml-spellings", spellings::runRound);
         everyNode.every(ROUND_SECONDS, "token-returns", tokens::recordReturns);
         ProblemRecorder recorder = new ProblemRecorder(store);
         leader.every(ROUND_SECONDS, "problem-events", () -> {

@@ -88,6 +88,7 @@ final class ContentParser {
     private Document encryptNext(
             FileSnapshot snapshot, List<StoredRelease> replaced, Bytes content, SecretOptions options) {
         Document next = encrypt(snapshot.file(), snapshot.format(), content);
+        ScalarReadings.warn(snapshot, next, replaced);
         if (options.plaintext()) return next;
         Set<NamedValue> selected = selectSecrets(snapshot, replaced, next, options, ContentParser::requirePlaceholder);
         requireNoOverriddenCredential(snapshot, replaced, next);
@@ -235,11 +236,14 @@ final class ContentParser {
                     restored = fillNamedSecrets(snapshot, each, restored);
                 marked = restored;
             }
+        // A restored mark hides how the value was written.
+        if (snapshot.format() == Format.YAML && !marked.equals(content))
+            ScalarReadings.warn(snapshot, snapshot.parse(Format.YAML, content), replaced);
         return encryptNext(snapshot, replaced, marked, options);
     }
 
     /** Returns the releases that instances have in place of a new content, the current one first. A new overlay replaces its default file. */
-    private static List<StoredRelease> listReplaced(FileSnapshot snapshot, @Nullable String rule) {
+    static List<StoredRelease> listReplaced(FileSnapshot snapshot, @Nullable String rule) {
         Coordinate file = snapshot.file();
         FileSnapshot base = snapshot.current() > 0 || file.cluster().equals(Coordinate.DEFAULT_CLUSTER)
                 ? snapshot

@@ -4,6 +4,7 @@ import dev.attune.config.edit.WithheldSecrets;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.format.SpringScalars;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.AuthorPermissions;
 import dev.attune.config.release.FilePlan;
@@ -12,6 +13,7 @@ import dev.attune.config.release.GrayDraft;
 import dev.attune.config.release.GrayRule;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.release.Reversal;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.config.resolve.ReferenceResolver;
@@ -40,6 +42,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -114,8 +117,9 @@ final class EditValidator {
             ResolvedEdit resolved, @Nullable AuthorPermissions author, PendingFiles pending) {
         FileSnapshot snapshot = resolved.snapshot();
         Document document = resolved.newContent().orElseThrow().parse();
-        FilePlanner.Content content =
-                new FilePlanner.Content(document, resolved.tuning().values());
+        FilePlanner.Content content = new FilePlanner.Content(
+                        document, resolved.tuning().values())
+                .withSpelled(carrySpellings(resolved, document));
         TxnAttachments checked = noteFormatChange(
                         snapshot, document.format(), content.sha256(), checker.check(snapshot, document, pending))
                 .withAll(SecretKeyIndex.plan(snapshot.view(), snapshot.file(), document));
@@ -157,6 +161,29 @@ final class EditValidator {
             FilePlan plan = PLANNER.publish(snapshot.file(), snapshot.pointer(), content, bound, metadata);
             return current ? new FilePlan.Unchanged(snapshot.current()) : plan;
         });
+    }
+
+    private @Nullable Set<String> carrySpellings(ResolvedEdit resolved, Document content) {
+        if (SpringScalars.list(content).isEmpty()) return null;
+        FileSnapshot snapshot = resolved.snapshot();
+        String rule = resolved.edit() instanceof FileEdit.PutCanary canary ? canary.ruleName() : null;
+        List<StoredRelease> earlier = new ArrayList<>(ContentParser.listReplaced(snapshot, rule));
+        Reversal reversal = resolved.edit().reversal();
+        if (reversal != null) snapshot.findRelease(reversal.restored()).ifPresent(earlier::add);
+        return carrySpellings(snapshot, content, earlier);
+    }
+
+    /** See {@link ScalarReadings#carry}. */
+    @Nullable Set<String> carrySpellings(FileSnapshot snapshot, Document content, List<StoredRelease> earlier) {
+        return ScalarReadings.carry(store, snapshot, content, earlier);
+    }
+
+    /** A rollback that keeps some current values also keeps their reading. */
+    private StoredRelease restoreSpellings(FileSnapshot snapshot, StoredRelease restored, StoredRelease target) {
+        if (restored.release().sha256().equals(target.release().sha256())) return restored;
+        List<StoredRelease> earlier = new ArrayList<>(ContentParser.listReplaced(snapshot, null));
+        earlier.add(target);
+        return restored.withSpelled(carrySpellings(snapshot, snapshot.parse(restored), earlier));
     }
 
     /** Fails unless every node can deliver a content without its secrets that have no value. */
@@ -228,7 +255,7 @@ final class EditValidator {
                             + " is a copy for a canary rule or a rollout, and was never current (expected: release "
                             + write + ", which it was merged with)");
         List<Exposure> exposures = new ArrayList<>();
-        StoredRelease restored = Objects.requireNonNull(resolved.restored());
+        StoredRelease restored = restoreSpellings(snapshot, Objects.requireNonNull(resolved.restored()), target);
         // Undoing an older write gives a combination of values that no release has had.
         List<Compare> valid = back.isUndo()
                         && direction == Direction.FURTHER_BACK

@@ -11,6 +11,7 @@ import dev.attune.config.release.MergedCopy;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.RolloutLock;
+import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TxnAttachments;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
@@ -248,13 +249,17 @@ final class VersionMerger {
                         .put(edit.file(), new ResolvedEdit(edit.edit(), snapshot, content));
                 boolean follows = plan.batch().metadata().kind() == ReleaseKind.TUNING
                         || !written.overlaps(version.keys().union(KeySet.between(next, document)));
+                List<StoredRelease> earlier = new ArrayList<>(ContentParser.listReplaced(snapshot, null));
+                earlier.addFirst(snapshot.readRelease(version.release()));
+                if (edit.restored() != null) earlier.add(edit.restored());
                 return Optional.of(new MergedCopy(
-                        snapshot.readRelease(version.release()),
+                        earlier.getFirst(),
                         version.ruleKeys(),
                         follows,
                         new FilePlanner.Content(
-                                document,
-                                layers.carryTuned(version, edit.tuning().values())),
+                                        document,
+                                        layers.carryTuned(version, edit.tuning().values()))
+                                .withSpelled(parts.validator.carrySpellings(snapshot, document, earlier)),
                         checked));
             } catch (AttuneException e) {
                 if (mode == Mode.URGENT && e.code().retry() != ErrorCode.Retry.SAFE) return Optional.empty();

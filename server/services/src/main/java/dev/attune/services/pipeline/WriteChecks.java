@@ -35,6 +35,7 @@ public final class WriteChecks {
                 ScheduleWarnings::checkWrite,
                 new SecretWarnings(secrets)::check,
                 (view, plan) -> ListNotes.check(plan),
+                SiblingNotes::check,
                 (view, plan) -> checkRestore());
     }
 

@@ -4,6 +4,7 @@ import dev.attune.config.edit.WithheldSecrets;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.ParseLimits;
+import dev.attune.config.format.SpringScalars;
 import dev.attune.config.release.MergedCopy;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
@@ -88,6 +89,8 @@ record ParsedRelease(
             for (String value : values) for (String token : Secrets.tokens(value)) replaced.put(token, token);
         // Clients parse a layer by its suffix, which would give keys to a file that is declared to have none.
         Bytes parsable = keys == null && stored.declaredFormat() != null ? Bytes.EMPTY : release.text();
+        if (document != null && keys != null && stored.spelled() != null)
+            parsable = SpringScalars.tag(document, stored.spelled());
         return new ParsedRelease(
                 content,
                 layer,

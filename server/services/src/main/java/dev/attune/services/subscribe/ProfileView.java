@@ -36,7 +36,7 @@ final class ProfileView {
     /** @param label the value of {@link ProfileFiles#LABEL} */
     ProfileView(String label, List<String> files, Contents contents) {
         profiles = new LinkedHashSet<>(List.of(label.split(" ", -1)));
-        List<String> ordered = new ArrayList<>(ProfileFiles.select(files, null));
+        List<String> ordered = new ArrayList<>(ProfileFiles.preferActive(ProfileFiles.select(files, null), profiles));
         for (String each : profiles) if (!each.isEmpty()) ordered.addAll(0, ProfileFiles.select(files, each));
         for (String file : ordered) {
             Map<String, EffectiveKeys.Value> values = new LinkedHashMap<>();

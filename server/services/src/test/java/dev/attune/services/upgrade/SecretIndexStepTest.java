@@ -40,7 +40,7 @@ final class SecretIndexStepTest {
         Release release = new Release(
                 1, ReleaseKind.NORMAL, "ada", "", 1, 1, 0, Digests.sha256(UNSET), Digests.md5(UNSET), UNSET);
         StoredRelease old =
-                new StoredRelease(release, Map.of(), false, false, null, false, LayerFacts.NONE, null, false);
+                new StoredRelease(release, Map.of(), false, false, null, false, LayerFacts.NONE, null, false, null);
         store.run(new Operation.Txn(
                 List.of(),
                 List.of(

@@ -1,10 +1,8 @@
 package dev.attune.e2e.clients;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.attune.harness.junit.OnlyInLongRun;
+import dev.attune.harness.junit.GeneratedYaml;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.ports.Ports;
 import java.net.http.HttpResponse;
@@ -15,15 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.Yaml;
 
 /** The same files and questions to Spring's own config server. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@OnlyInLongRun
 final class SpringConfigDifferentialIT {
     private static final Map<String, String> FILES = Map.of(
             "application.yml", "shared: 1\nboth: shared\nurl: http://${host:localhost}/a\n",
@@ -31,7 +30,20 @@ final class SpringConfigDifferentialIT {
             "orders.yml", "own: [x, {y: 2}]\nboth: own\n---\nspring.config.activate.on-profile: prod\ndocument: prod\n",
             "orders-prod.properties", "own-prod=3\nwith.blank=a b \nempty=\n",
             "orders-db.yaml", "pool: {size: 5, idle: true, fair: on, lazy: No, word: 'yes'}\n",
-            "billing.properties", "alone=yes\n");
+            "billing.properties", "alone=yes\nport=80\nflag=false\n",
+            "till.yml", """
+                    enabled: false
+                    size: 5
+                    version: "1.10"
+                    word: "true"
+                    rate: 0.50
+                    copy: ${size}
+                    fallback: ${missing:true}
+                    nothing:
+                    none: []
+                    hosts: [a, 1, off]
+                    note: "a: b # c"
+                    """);
 
     private static final List<String> QUESTIONS = List.of(
             "orders/prod",
@@ -41,22 +53,41 @@ final class SpringConfigDifferentialIT {
             "unknown/prod",
             "orders-prod.properties",
             "orders-prod.json",
-            "billing-default.properties");
+            "orders-prod.yml",
+            "billing-default.properties",
+            "billing-default.json",
+            "billing-default.yml",
+            "till/default",
+            "till-default.properties",
+            "till-default.json",
+            "till-default.yml",
+            "till-default.yml?resolvePlaceholders=false");
+    private static final int SEEDS = 12;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
     @Test
-    @DisplayName("both give the same property sources in the same order")
+    @DisplayName("both give the same property sources in the same order, and the same merged files")
     void answers_areThoseOfSpringsServer() throws Exception {
         Path folder = Files.createDirectories(directory.resolve("files"));
-        for (Map.Entry<String, String> each : FILES.entrySet())
+        Map<String, String> files = new TreeMap<>(FILES);
+        List<String> questions = new ArrayList<>(QUESTIONS);
+        for (int seed = 0; seed < SEEDS; seed++) {
+            GeneratedYaml yaml = new GeneratedYaml(seed);
+            files.put("seed" + seed + ".yml", yaml.nextFile());
+            files.put("seed" + seed + "-green.yml", yaml.nextDocument());
+            for (String profiles : List.of("default", "blue", "blue,green"))
+                for (String form : List.of("/%s", "-%s.json", "-%s.yml", "-%s.properties"))
+                    questions.add("seed" + seed + form.formatted(profiles));
+        }
+        for (Map.Entry<String, String> each : files.entrySet())
             Files.writeString(folder.resolve(each.getKey()), each.getValue());
         int port = Ports.free();
         String classPath = ClassPath.with(
-                "org.springframework.boot:spring-boot-dependencies:3.5.16",
-                "org.springframework.boot:spring-boot-starter-web:3.5.16",
-                "org.springframework.cloud:spring-cloud-config-server:4.3.0");
+                "org.springframework.boot:spring-boot-dependencies:4.2.1",
+                "org.springframework.boot:spring-boot-starter-webmvc:4.2.1",
+                "org.springframework.cloud:spring-cloud-config-server:5.1.1");
         try (ClientProgram spring = ClientProgram.start(
                         directory,
                         "SpringConfigServer.java",
@@ -65,13 +96,15 @@ final class SpringConfigDifferentialIT {
                         Integer.toString(port),
                         folder.toString());
                 FacadeCluster centre = FacadeCluster.start(1, directory, "spring-config", "")) {
-            FILES.forEach((name, text) -> centre.release(name.replaceFirst("[-.].*", ""), name, text));
+            files.forEach((name, text) -> centre.release(name.replaceFirst("[-.].*", ""), name, text));
             spring.await("ready", Duration.ofSeconds(90));
 
-            for (String each : QUESTIONS)
-                assertThat(told("http://" + centre.facades().get(0) + "/" + each))
+            SoftAssertions all = new SoftAssertions();
+            for (String each : questions)
+                all.assertThat(told("http://" + centre.facades().get(0) + "/" + each))
                         .as(each)
                         .isEqualTo(told("http://127.0.0.1:" + port + "/" + each));
+            all.assertAll();
         }
     }
 
@@ -80,16 +113,24 @@ final class SpringConfigDifferentialIT {
         HttpResponse<String> answer = RestClient.of(address).send("GET", "", "");
         List<Object> told = new ArrayList<>(List.of(answer.statusCode()));
         if (address.endsWith(".properties")) {
-            told.addAll(answer.body().lines().sorted().toList());
+            // A value that ends with a line break leaves an empty line, unless it is the last one.
+            told.addAll(answer.body()
+                    .lines()
+                    .filter(line -> !line.isEmpty())
+                    .sorted()
+                    .toList());
+            return told;
+        }
+        if (address.contains(".yml")) {
+            told.add(new ObjectMapper().valueToTree(new Yaml().load(answer.body())));
             return told;
         }
         JsonNode json = new ObjectMapper().readTree(answer.body());
-        if (!json.has("propertySources")) {
-            // Attune gives every value as a text.
-            String texts = answer.body().replaceAll(":(-?[0-9.]+|true|false)(?=[,}\\]])", ":\"$1\"");
-            told.add(new ObjectMapper().readTree(texts));
+        if (address.endsWith(".json")) {
+            told.add(json);
             return told;
         }
+        // Attune's property sources have strings, which Spring's client binds alike.
         for (JsonNode source : json.path("propertySources")) {
             Map<String, String> values = new TreeMap<>();
             source.path("source")

@@ -26,6 +26,7 @@ import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.config.format.SpringScalars;
 import dev.attune.config.layers.KeyMerge;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -44,6 +45,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** The command {@code attune edit}. */
 @Command(
@@ -68,10 +70,17 @@ public final class EditCommand extends BaseCommand {
     @Mixin
     EmergencyOption emergency = new EmergencyOption();
 
+    @Option(
+            names = "--convert-scalars",
+            description =
+                    "Open no editor, and write unquoted YAML values as Spring reads them: false for no, 1.1 for 1.10.")
+    boolean convertScalars;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         Coordinate file = argument.file();
         FileApi.Content original = new FileApi(context.client()).content(file, null);
+        if (convertScalars) return convert(file, original);
         // The edit may contain new secrets.
         Path directory = PrivatePaths.createTempDirectory(
                         Path.of(context.environment().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir"))),
@@ -91,16 +100,35 @@ public final class EditCommand extends BaseCommand {
         return exit;
     }
 
+    private int convert(Coordinate file, FileApi.Content original) throws IOException, InterruptedException {
+        byte[] converted = SpringScalars.convert(parse(file, original.bytes())).unsafeArray();
+        if (Arrays.equals(converted, original.bytes())) return reportUnchanged(original);
+        showDiff(file, original, converted);
+        return release(file, converted, original.release());
+    }
+
+    private int reportUnchanged(FileApi.Content original) {
+        context.answer(CliJson.object().put("release", original.release()).put("created", false), () -> "no changes");
+        return 0;
+    }
+
+    private void showDiff(Coordinate file, FileApi.Content current, byte[] edited) {
+        UnifiedDiff.ofFile(
+                        file.file(),
+                        "release " + current.release(),
+                        InputReader.describe(current.bytes()),
+                        "your edit",
+                        InputReader.describe(edited))
+                .lines()
+                .forEach(context.terminal()::say);
+    }
+
     private int editUntilValid(Coordinate file, FileApi.Content original, Path local)
             throws IOException, InterruptedException {
         while (true) {
             runEditor(local);
             byte[] edited = InputReader.read(local.toString(), context.terminal(), context.workingDirectory());
-            if (Arrays.equals(edited, original.bytes())) {
-                context.answer(
-                        CliJson.object().put("release", original.release()).put("created", false), () -> "no changes");
-                return 0;
-            }
+            if (Arrays.equals(edited, original.bytes())) return reportUnchanged(original);
             if (TextFile.shown(Bytes.wrap(edited)).isBlank())
                 throw new IllegalArgumentException(
                         "the edited file is empty (expected: a content; attune put --text '' empties a file)");
@@ -130,14 +158,7 @@ public final class EditCommand extends BaseCommand {
                     KeyMerge.merge(parse(file, original.bytes()), parse(file, edited), parse(file, current.bytes()));
             if (merged.isPresent())
                 return releaseOrMerge(file, current, merged.get().unsafeArray());
-            UnifiedDiff.ofFile(
-                            file.file(),
-                            "release " + current.release(),
-                            InputReader.describe(current.bytes()),
-                            "your edit",
-                            InputReader.describe(edited))
-                    .lines()
-                    .forEach(context.terminal()::say);
+            showDiff(file, current, edited);
             throw e;
         }
     }

@@ -843,9 +843,9 @@ export const en = {
   notFlagFile: "flags.json is not in flagd's format. Edit it as text.",
   unknownDefault: "Unknown default variant",
   noFlagProviders: (env: string) =>
-    `OpenFeature providers cannot read the flags of ${env} from this node. Restart the nodes with this option:`,
+    `Attune's OpenFeature provider reads the flags of ${env} directly. For OFREP and flagd providers, restart the nodes with this option:`,
   noFlagFile: (env: string, application: string) =>
-    `The first release creates ${env}/${application}/flags.json. Clients read the application "flags", unless their selector or the server's option app= names another.`,
+    `The first release creates ${env}/${application}/flags.json. The application "flags" holds the flags that all applications share.`,
   flagNote: (names: string) => `Feature flags: ${names}`,
   newFlag: "New flag",
   noFlags: "No flags found.",

@@ -801,9 +801,10 @@ export const zh: Words = {
   },
   notFlagFile: "flags.json 不是 flagd 格式，请以文本方式编辑。",
   unknownDefault: "默认变体不存在",
-  noFlagProviders: (env: string) => `OpenFeature Provider 无法从此节点读取 ${env} 的开关。请使用以下选项重启节点：`,
+  noFlagProviders: (env: string) =>
+    `Attune 的 OpenFeature Provider 可直接读取 ${env} 的开关。如需使用 OFREP 或 flagd Provider，请使用以下选项重启节点：`,
   noFlagFile: (env: string, application: string) =>
-    `首次发布将创建 ${env}/${application}/flags.json。客户端默认读取应用 flags，除非其选择器或服务端的 app= 选项指定了其他应用。`,
+    `首次发布将创建 ${env}/${application}/flags.json。所有应用共用的开关位于应用 flags 中。`,
   flagNote: (names: string) => `功能开关：${names}`,
   newFlag: "新建开关",
   noFlags: "没有功能开关。",

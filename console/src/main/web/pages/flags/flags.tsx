@@ -81,7 +81,6 @@ export function FlagsPage({ env, query }: { env: string; query: URLSearchParams 
         ]}
       />
       {tab === "flags" && <FreezeNotice env={env} />}
-      {tab === "flags" && <ProviderNotice env={env} />}
       <ProblemNotices env={env} about={[file]} />
       <Shown of={owners}>
         {() =>
@@ -96,6 +95,7 @@ export function FlagsPage({ env, query }: { env: string; query: URLSearchParams 
           )
         }
       </Shown>
+      {tab === "flags" && <ProviderNotice env={env} />}
     </Page>
   );
 }

@@ -212,7 +212,7 @@ public final class FlagFile {
         Split before = readSplit(flag, at, splits.size());
         String rest = chooseRest(flag, before, chosen);
         FlagFile result = writeSplit(name, at, before.withPercentage(chosen, percent, rest));
-        if (at != results.getLast()) return result;
+        if (!at.equals(results.getLast())) return result;
         // Users without a targeting key get the default variant. They are the last to get a new one.
         if (percent.intValue() == 100) return result.write(name, List.of(DEFAULT_VARIANT), quote(chosen));
         boolean isNew =

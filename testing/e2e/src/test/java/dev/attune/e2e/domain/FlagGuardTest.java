@@ -244,7 +244,7 @@ final class FlagGuardTest extends SharedNodeFixture {
                 "flag remove " + environment + "/shop new-ui",
                 "unset " + file + " flags.new-ui",
                 "put " + file + " -f none.json",
-                "file delete " + file + " -y",
+                "file delete " + file,
                 "change create " + environment + " --put shop/flags.json=none.json",
                 "apply " + environment + " git"))
             assertThat(node.cli().runAsTyped("", door.split(" ", -1)).text())

@@ -164,7 +164,9 @@ public final class FlagFile {
             return resume(name)
                     .writeMetadata(name, Flag.OFF_VARIANT, quote(variant))
                     .switchOff(name, null);
-        String off = flag.findOffVariant().orElseThrow(() -> askForVariant(flag, "means off"));
+        String off = flag.findOffVariant()
+                .orElseThrow(() -> invalid("variant: missing (expected: the variant of " + name + " that means off: "
+                        + listVariants(flag) + ")"));
         if (flag.isDisabled()) return write(name, List.of(STATE), "\"ENABLED\"").switchOff(name, null);
         if (flag.isOff()) return this;
         if (flag.rules().rule().isEmpty() && flag.variants().size() == 2)
@@ -346,7 +348,9 @@ public final class FlagFile {
         if (variant != null) return requireVariant(flag, variant);
         List<String> others = new ArrayList<>(flag.variants().keySet());
         flag.findOffVariant().ifPresent(others::remove);
-        if (others.size() != 1) throw askForVariant(flag, "users should get");
+        if (others.size() != 1)
+            throw invalid("variant: missing (expected: the variant of " + flag.name() + " that users should get: "
+                    + listVariants(flag) + ")");
         return others.getFirst();
     }
 
@@ -379,9 +383,8 @@ public final class FlagFile {
         return TextNode.valueOf(text).toString();
     }
 
-    private static AttuneException askForVariant(Flag flag, String role) {
-        return invalid("variant: missing (expected: the variant of " + flag.name() + " that " + role + ": "
-                + String.join(", ", flag.variants().keySet()) + ")");
+    private static String listVariants(Flag flag) {
+        return String.join(", ", flag.variants().keySet());
     }
 
     private static AttuneException invalid(String message) {

@@ -239,7 +239,7 @@ final class FlagGuardTest extends SharedNodeFixture {
                         .contains("new-ui"));
 
         write("none.json", "{\"flags\": {}}");
-        write("git/shop/flags.json", "{\"flags\": {}}");
+        write("git/shop/default/flags.json", "{\"flags\": {}}");
         for (String door : List.of(
                 "flag remove " + environment + "/shop new-ui",
                 "unset " + file + " flags.new-ui",

@@ -23,7 +23,8 @@ record Door(String checks, String before, String steps) {
             """
             agent, exec, diff, get, history, instances, list, application effective, application rules, application unused,
             application variables, application watch, canary list, change list, change show, environment commit, environment export,
-            environment pull, environment rules, file impact, file search, file validate, rollout list, rollout show, rollout watch""",
+            environment pull, environment rules, file impact, file search, file validate, rollout list, rollout show, rollout watch,
+            flag list, flag show""",
             "They prepare a write for a door, or act on one that has passed it",
             """
             change approve, change close, change create, change reject, change reopen, change submit, environment prune, restart, rollout abort,
@@ -32,6 +33,8 @@ record Door(String checks, String before, String steps) {
             "secret encrypt, secret rotate, application delete, application erase, application rename, environment delete, environment erase, environment rename",
             "It needs an editor, and then sends the request of put",
             "edit",
+            "They edit a flag, and then send the request of put",
+            "flag create, flag on, flag percent, flag remove",
             "Tuning gets no test, as the door of a pin shows",
             "tune");
 

@@ -46,7 +46,7 @@ public final class FlagCommands {
 
         @Override
         public Integer call() {
-            new FlagReport(context, owner.file()).printList();
+            new FlagPrinter(context, owner.file()).printList();
             return 0;
         }
     }
@@ -61,7 +61,7 @@ public final class FlagCommands {
 
         @Override
         public Integer call() {
-            new FlagReport(context, owner.file()).printFlag(name);
+            new FlagPrinter(context, owner.file()).printFlag(name);
             return 0;
         }
     }

@@ -23,11 +23,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Prints the flags of a file, with their use. */
-final class FlagReport {
+final class FlagPrinter {
     private final CommandContext context;
     private final Coordinate file;
 
-    FlagReport(CommandContext context, Coordinate file) {
+    FlagPrinter(CommandContext context, Coordinate file) {
         this.context = context;
         this.file = file;
     }

@@ -52,7 +52,7 @@ const condition = (depth) =>
     () => ({ all: [{ var: ['scores', []] }, { '>': [{ var: '' }, 1] }] }),
     () => pick({ missing: ['name', 'user.plan', 'age'] }, { missing_some: [2, ['name', 'age', 'tags']] }),
     () => ({ [pick('!', '!!')]: [pick(scalar(), attribute('tags', 'user'))] }),
-    () => ({ $ref: pick('adult', 'adult', 'adult', 'undefined') }),
+    () => ({ $ref: pick('adult', 'adult', 'adult', 'minor') }),
     () => (depth > 2 ? scalar() : { [pick('and', 'or')]: list(1, 3, () => condition(depth + 1)) }),
   );
 const bucket = () => [pick(variant(), variant(), true, null), ...list(0, 1, () => pick(0, 1, 10, 90, -5, 1000000, attribute('age')))];
@@ -81,7 +81,7 @@ async function main() {
   const flags = {};
   for (let i = 0; i < FLAGS; i++)
     flags[`f${i}`] = { state: random() < 0.02 ? 'DISABLED' : 'ENABLED', variants, defaultVariant: pick('c', 'c', null), targeting: rule() };
-  const content = JSON.stringify({ flags, $evaluators: { adult: { '>=': [{ var: 'age' }, 18] } } });
+  const content = JSON.stringify({ flags, $evaluators: { adult: { '>=': [{ var: 'age' }, 18] }, minor: { '!': { '>=': [{ var: 'age' }, 18] } } } });
   const headers = { Authorization: `Bearer ${token}`, 'Flagd-Selector': 'generated' };
   const released = await fetch(`${api}/api/v1/envs/prod/apps/generated/files/flags.json`, { method: 'PUT', headers, body: content });
   assert.ok(released.ok, await released.text());

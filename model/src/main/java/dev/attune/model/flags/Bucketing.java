@@ -1,28 +1,60 @@
 package dev.attune.model.flags;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /** The arithmetic by which the {@code fractional} operator assigns a user to a variant. */
 public enum Bucketing {
     /** The integer arithmetic of flagd 0.15 and later. */
     CURRENT,
     /** The floating-point percentages of earlier flagd versions. */
-    LEGACY;
+    LEGACY,
+    /** The integer arithmetic on a hash of the key as CBOR, as in flagd's Java provider 0.15. */
+    CBOR;
 
     /** The name of the facade option. */
     public static final String SETTING = "bucketing";
+
+    private static final int CBOR_TEXT = 0x60;
+    private static final int CBOR_PAIR = 0x82;
 
     public static Bucketing parse(String value) {
         return switch (value) {
             case "", "current" -> CURRENT;
             case "legacy" -> LEGACY;
-            default -> throw new IllegalArgumentException(SETTING + ": " + value + " (expected: current or legacy)");
+            case "cbor" -> CBOR;
+            default ->
+                throw new IllegalArgumentException(SETTING + ": " + value + " (expected: current, legacy or cbor)");
         };
+    }
+
+    /** Returns the hash of an explicit key, or of a flag's key and a targeting key. */
+    int hashKey(@Nullable String flagKey, String key) {
+        if (this != CBOR) return hash(flagKey == null ? key : flagKey.concat(key));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        if (flagKey != null) {
+            out.write(CBOR_PAIR);
+            writeCbor(flagKey, out);
+        }
+        writeCbor(key, out);
+        return hash(out.toByteArray());
+    }
+
+    private static void writeCbor(String text, ByteArrayOutputStream out) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        int lengthBytes = bytes.length < 24 ? 0 : bytes.length <= 0xff ? 1 : bytes.length <= 0xffff ? 2 : 4;
+        out.write(CBOR_TEXT + (lengthBytes == 0 ? bytes.length : 24 + lengthBytes / 2));
+        for (int i = lengthBytes - 1; i >= 0; i--) out.write(bytes.length >>> (Byte.SIZE * i));
+        out.writeBytes(bytes);
     }
 
     /** Returns MurmurHash3 of the text, in its x86 form with 32 bits and the seed 0. */
     static int hash(String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        return hash(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static int hash(byte[] bytes) {
         int hash = 0;
         int block = 0;
         for (int i = 0; i < bytes.length; i++) {
@@ -43,7 +75,7 @@ public enum Bucketing {
 
     /** Returns the index of the weight that a hash selects, or -1 for none. */
     int select(int hash, long[] weights, long total) {
-        return this == CURRENT ? selectByInteger(hash, weights, total) : selectByPercentage(hash, weights, total);
+        return this == LEGACY ? selectByPercentage(hash, weights, total) : selectByInteger(hash, weights, total);
     }
 
     private static int selectByInteger(int hash, long[] weights, long total) {

@@ -29,7 +29,7 @@ final class Buckets {
             if (!(argument instanceof List<?> bucket) || bucket.isEmpty() || bucket.size() > 2) return null;
             Object written = bucket.size() == 2 ? bucket.get(1) : Integer.valueOf(1);
             if (RuleValues.isContainer(bucket.get(0)) || !(written instanceof Number number)) return null;
-            if (bucketing == Bucketing.CURRENT && number.doubleValue() % 1 != 0) return null;
+            if (bucketing != Bucketing.LEGACY && number.doubleValue() % 1 != 0) return null;
             long weight = (long) Math.max(0, Math.min(number.doubleValue(), Integer.MAX_VALUE + 1.0));
             weights[results.size()] = weight;
             results.add(bucket.get(0));

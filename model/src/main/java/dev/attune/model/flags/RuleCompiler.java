@@ -21,6 +21,7 @@ final class RuleCompiler {
     private static final int OPERAND_BYTES = 32;
     // A path with more steps is split at each use, which needs no lasting memory.
     private static final int PATH_LENGTH_MAX = 256;
+    private static final RuleNode NO_FALLBACK = new Constant(null, 1);
 
     private final Map<String, ?> evaluators;
     private final Bucketing bucketing;
@@ -124,7 +125,7 @@ final class RuleCompiler {
                 || text.length() > PATH_LENGTH_MAX) return null;
         List<String> path = RuleFunctions.splitPath(text);
         bytes += (long) NODE_BYTES * path.size() + text.length();
-        return new Attribute(path, operands.size() == 2 ? operands.get(1) : RuleNode.NULL);
+        return new Attribute(path, operands.size() == 2 ? operands.get(1) : NO_FALLBACK);
     }
 
     private @Nullable RuleNode prepareFractional(List<RuleNode> operands) {

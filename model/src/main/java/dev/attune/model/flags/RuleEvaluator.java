@@ -151,7 +151,7 @@ final class RuleEvaluator {
 
     private @Nullable Object read(List<String> path, @Nullable Object fallback, @Nullable Object data) {
         Object value = find(path, data);
-        return value == null || value == MISSING ? fallback : value;
+        return value == null || MISSING.equals(value) ? fallback : value;
     }
 
     @SuppressWarnings("ReferenceEquality") // An element of an array can equal the context.
@@ -166,7 +166,7 @@ final class RuleEvaluator {
 
     private List<?> findMissing(List<?> paths, @Nullable Object data) {
         List<@Nullable Object> missing = new ArrayList<>();
-        for (Object path : paths) if (find(RuleFunctions.splitPath(path), data) == MISSING) missing.add(path);
+        for (Object path : paths) if (MISSING.equals(find(RuleFunctions.splitPath(path), data))) missing.add(path);
         return missing;
     }
 
@@ -177,32 +177,32 @@ final class RuleEvaluator {
 
     private @Nullable Object draw(Fractional rule, @Nullable Object data) {
         RuleNode key = rule.key();
-        if (key == null) return draw(readDefaultKey(data), rule.buckets());
-        return evaluate(key, data) instanceof String text ? draw(text, rule.buckets()) : null;
+        if (key == null) return drawForUser(data, rule.buckets());
+        return evaluate(key, data) instanceof String text ? draw(null, text, rule.buckets()) : null;
     }
 
     private @Nullable Object draw(List<?> arguments, @Nullable Object data) {
         String explicit = RuleFunctions.argument(arguments, 0) instanceof String text ? text : null;
         Buckets buckets = Buckets.parse(arguments.subList(explicit == null ? 0 : 1, arguments.size()), bucketing);
-        Object result = buckets == null ? null : draw(explicit == null ? readDefaultKey(data) : explicit, buckets);
+        if (buckets == null) return null;
+        Object result = explicit == null ? drawForUser(data, buckets) : draw(null, explicit, buckets);
         // Computed shares may depend on the user.
         drawnFrom = null;
         return result;
     }
 
-    /** Returns null, which selects the default variant, without a key. */
-    private @Nullable Object draw(@Nullable String key, Buckets buckets) {
-        if (key == null) return null;
+    private @Nullable Object draw(@Nullable String prefix, String key, Buckets buckets) {
         drawnFrom = buckets;
-        userHash = Bucketing.hash(key);
+        userHash = bucketing.hashKey(prefix, key);
         return buckets.select(userHash);
     }
 
-    private @Nullable String readDefaultKey(@Nullable Object data) {
+    /** Returns null, which selects the default variant, without a targeting key. */
+    private @Nullable Object drawForUser(@Nullable Object data, Buckets buckets) {
         Object user = read(TARGETING_KEY, null, data);
         if (!RuleValues.isTruthy(user)) return null;
         count(user, 0);
-        return flagKey.concat(RuleValues.toText(user));
+        return draw(flagKey, RuleValues.toText(user), buckets);
     }
 
     private @Nullable Object choose(List<RuleNode> rules, @Nullable Object data) {

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A part of a compiled targeting rule. Immutable. */
 sealed interface RuleNode {
-    RuleNode NULL = new Constant(null, 1);
-
     /** Returns the shares by which the rule's last branch with a split chooses the result; null if it has none. */
     default @Nullable Buckets split() {
         return null;
@@ -29,7 +27,7 @@ sealed interface RuleNode {
     record Fractional(
             @Nullable RuleNode key,
             Buckets buckets,
-            @Override @Nullable Buckets split) implements RuleNode {}
+            @Nullable Buckets split) implements RuleNode {}
 
     /**
      * Any other operator.
@@ -40,5 +38,5 @@ sealed interface RuleNode {
             String operator,
             List<RuleNode> operands,
             boolean spread,
-            @Override @Nullable Buckets split) implements RuleNode {}
+            @Nullable Buckets split) implements RuleNode {}
 }

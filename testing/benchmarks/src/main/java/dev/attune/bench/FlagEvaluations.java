@@ -92,16 +92,22 @@ public final class FlagEvaluations {
     }
 
     private void run() {
+        // Their hashes differ, so they select other users for the same share.
         for (String name : NAMES)
-            for (EvaluationContext user : users)
-                if (!attune.getBooleanValue(name, true, user).equals(flagd.getBooleanValue(name, false, user)))
-                    throw new IllegalStateException("the providers disagree on " + name + " for " + user);
+            if (Math.abs(countEnabled(attune, name) - countEnabled(flagd, name)) > USERS / 50)
+                throw new IllegalStateException("the providers disagree on the share of " + name);
         System.out.println("| flags in a request | Attune, million/s | flagd, million/s | ratio |\n|---|---|---|---|");
         compare("all four", NAMES);
         for (String name : NAMES) compare(name, List.of(name));
         System.out.printf(
                 "load average: %.1f%n",
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+    }
+
+    private long countEnabled(Client client, String name) {
+        return users.stream()
+                .filter(user -> client.getBooleanValue(name, false, user))
+                .count();
     }
 
     private void compare(String title, List<String> names) {

@@ -64,7 +64,7 @@ final class FlagCache {
                             + " characters, this node's limit (derived from ATTUNE_HEAP).");
         HashCode digest = Hashing.sha256()
                 .newHasher()
-                .putBoolean(bucketing == Bucketing.LEGACY)
+                .putString(bucketing.name(), StandardCharsets.UTF_8)
                 .putString(text, StandardCharsets.UTF_8)
                 .hash();
         Parsed parsed = find(digest);

@@ -100,7 +100,8 @@ final class OpenFeatureClientsIT {
     @Test
     @DisplayName("every provider gives every user the same, and hears of a release")
     void providers_agree() throws Exception {
-        try (FacadeCluster centre = FacadeCluster.start(1, directory, "openfeature", ",app=shop")) {
+        // This in-process provider hashes its keys in another way than those of other languages.
+        try (FacadeCluster centre = FacadeCluster.start(1, directory, "openfeature", ",app=shop,bucketing=cbor")) {
             centre.release("shop", "flags.json", FLAGS.replace("DEFAULT", "off"));
             start(centre.facades().get(0));
 

@@ -14,7 +14,8 @@ record ImportSettings(
         AttuneRestartProperties restart,
         boolean observer,
         boolean flags) {
-    private static final String OPENFEATURE = "dev.openfeature.sdk.OpenFeatureAPI";
+    // The provider needs a version of OpenFeature that has this class.
+    private static final String OPENFEATURE = "dev.openfeature.sdk.Awaitable";
 
     static ImportSettings bind(Binder binder) {
         return new ImportSettings(

@@ -7,6 +7,7 @@ import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.ProtectionGuard;
+import dev.attune.model.config.FlagSources;
 import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.delivery.ApplicationProtection;
@@ -66,7 +67,9 @@ record ProtectionRules(TrafficSurvey survey, InstanceDirectory instances, GuardP
         SharedFileOwners owners = new SharedFileOwners(view, caller, environment);
         for (String name : names) {
             if (!caller.allows(Verb.READ, environment, name, "")) continue;
-            Optional<String> shared = readers.containsKey(name) ? Optional.empty() : owners.describe(name);
+            // The clients of OFREP and flagd are listed under the owner of the flags.
+            boolean isService = readers.containsKey(name) && !name.equals(FlagSources.SHARED_APPLICATION);
+            Optional<String> shared = isService ? Optional.empty() : owners.describe(name);
             if (shared.isPresent()) entries.add(toEntry(name, true, shared.get()));
             else
                 entries.add(found.map(all -> new ApplicationProtection(

@@ -96,7 +96,7 @@ final class FlagReadersIT {
             await().atMost(PATIENCE).untilFalse(remoteFlag);
             assertThat(attune.ok("", "get", "prod/cards/app.properties")).contains("a=2");
             assertThat(attune.ok("", "environment", "rules", "prod"))
-                    .contains("the checks of the applications that read its flags")
+                    .contains("the applications that read them: cards, orders")
                     .doesNotContain("reports no metrics");
         }
     }

@@ -107,7 +107,7 @@ final class SpringConfigClientIT {
                             "orders/default/orders.yml",
                             "application/default/application.yml");
             assertThat(get(server + "/orders-prod.properties")).isEqualTo("a: 4\nb: 2\nc: 43\nlist[0]: x\nlist[1]: z");
-            assertThat(get(server + "/main/orders-prod.yml")).contains("a: 4\n", "list:\n  - x\n  - z\n");
+            assertThat(get(server + "/main/orders-prod.yml")).contains("a: 4\n", "list:\n- x\n- z\n");
             assertThat(get(server + "/orders-prod.json")).contains("\"list\":[\"x\",\"z\"]");
             assertThat(get(server + "/orders/prod/main/orders.yml")).isEqualTo("b: 2\n");
             assertThat(get(server + "/orders/prod/v1")).contains("\"status\":404", "No such label");

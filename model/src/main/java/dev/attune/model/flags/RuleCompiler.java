@@ -6,7 +6,7 @@ import dev.attune.model.flags.RuleNode.Fractional;
 import dev.attune.model.flags.RuleNode.Operation;
 import dev.attune.model.flags.RuleNode.Sequence;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +25,9 @@ final class RuleCompiler {
 
     private final Map<String, ?> evaluators;
     private final Bucketing bucketing;
-    private final Map<String, Compiled> shared = new HashMap<>();
-    private final Map<String, FailedLink> failed = new HashMap<>();
-    private final Map<String, Integer> digests = new HashMap<>();
+    private final Map<String, Compiled> shared = new LinkedHashMap<>();
+    private final Map<String, FailedLink> failed = new LinkedHashMap<>();
+    private final Map<String, Integer> digests = new LinkedHashMap<>();
     private long bytes;
 
     /** A shared rule that cannot be used at this depth or below it. */

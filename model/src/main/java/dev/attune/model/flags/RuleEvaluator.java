@@ -7,7 +7,7 @@ import dev.attune.model.flags.RuleNode.Operation;
 import dev.attune.model.flags.RuleNode.Sequence;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -281,7 +281,7 @@ final class RuleEvaluator {
         List<?> elements = readElements(rules, data);
         Object accumulator = evaluate(rules, 2, data);
         for (Object element : elements) {
-            Map<String, @Nullable Object> scope = new HashMap<>();
+            Map<String, @Nullable Object> scope = new LinkedHashMap<>();
             scope.put("current", element);
             scope.put("accumulator", accumulator);
             accumulator = evaluate(rules, 1, scope);

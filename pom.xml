@@ -82,6 +82,7 @@
     <json-schema.version>1.5.9</json-schema.version>
     <victools.version>4.38.0</victools.version>
     <re2j.version>1.9</re2j.version>
+    <diff-utils.version>4.18</diff-utils.version>
     <jmustache.version>1.17</jmustache.version>
     <ddsketch.version>0.8.3</ddsketch.version>
     <cel.version>0.15.0</cel.version>
@@ -198,6 +199,7 @@
       <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-generator</artifactId><version>${victools.version}</version></dependency>
       <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-module-jackson</artifactId><version>${victools.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
+      <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>${diff-utils.version}</version></dependency>
       <dependency><groupId>com.samskivert</groupId><artifactId>jmustache</artifactId><version>${jmustache.version}</version></dependency>
       <dependency><groupId>com.datadoghq</groupId><artifactId>sketches-java</artifactId><version>${ddsketch.version}</version></dependency>
       <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId><version>${cel.version}</version></dependency>

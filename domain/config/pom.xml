@@ -24,6 +24,7 @@
       </exclusions>
     </dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
+    <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
     <dependency><groupId>com.samskivert</groupId><artifactId>jmustache</artifactId></dependency>
     <dependency><groupId>dev.attune</groupId><artifactId>attune-store</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -4,7 +4,6 @@ module attune.model {
 
     exports dev.attune.model;
     exports dev.attune.model.config;
-    exports dev.attune.model.diff;
     exports dev.attune.model.flags;
     exports dev.attune.model.kv;
     exports dev.attune.model.os;

@@ -1,4 +1,4 @@
-/** The key-level diff of two versions of a file. Pure. */
+/** The diffs of two versions of a file, by keys and by lines. Pure. */
 @NullMarked
 package dev.attune.config.diff;
 

@@ -1,6 +1,6 @@
 package dev.attune.config.layers;
 
-import dev.attune.model.diff.LineDiff;
+import dev.attune.config.diff.LineDiff;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

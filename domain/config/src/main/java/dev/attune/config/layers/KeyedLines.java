@@ -1,7 +1,7 @@
 package dev.attune.config.layers;
 
+import dev.attune.config.diff.LineDiff;
 import dev.attune.config.format.Document;
-import dev.attune.model.diff.LineDiff;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -2,6 +2,7 @@ package dev.attune.services.files;
 
 import dev.attune.config.diff.FlagDiff;
 import dev.attune.config.diff.KeyDiff;
+import dev.attune.config.diff.LineDiff;
 import dev.attune.config.edit.CredentialRule;
 import dev.attune.config.edit.Credentials;
 import dev.attune.config.format.Format;
@@ -13,7 +14,6 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
-import dev.attune.model.diff.LineDiff;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.memory.NodeLimits;
 import java.util.ArrayList;

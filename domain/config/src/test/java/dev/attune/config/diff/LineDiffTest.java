@@ -1,4 +1,4 @@
-package dev.attune.model.diff;
+package dev.attune.config.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,0 @@
-/** Line diffs of two texts. Internal. */
-@NullMarked
-package dev.attune.model.diff;
-
-import org.jspecify.annotations.NullMarked;

@@ -37,6 +37,8 @@ final class ApplicationImport {
     private static final int SAMPLED_SERIES = 2_000;
     private static final int SAMPLED_INSTANCES_MIN = 3;
     private static final int DELAY_STEPS_MAX = 18;
+    // A busy server stores a scrape this much later.
+    private static final long JITTER_MILLIS = 5_000;
     private static final int MATCH_STEPS = 3;
     // A sample has the time at which its scrape began, and appears when that has ended.
     private static final int LATE_STEPS = 3;
@@ -242,7 +244,7 @@ final class ApplicationImport {
 
     /** The silence of all processes at once is a gap, and no harm. The delay may have grown, so the replay after the gap measures it again. */
     private void requireArrivals(long nowMillis) {
-        long dueMillis = nowMillis - delayMillis - intervalMillis - steps.millis();
+        long dueMillis = nowMillis - delayMillis - intervalMillis - Math.max(JITTER_MILLIS, steps.millis());
         boolean isCurrent = histories.values().stream().anyMatch(each -> each.lastMillis() >= dueMillis);
         boolean hasStopped = wasCurrent && !isCurrent && knowsDelay && !histories.isEmpty();
         wasCurrent = isCurrent;
@@ -261,7 +263,7 @@ final class ApplicationImport {
         if (known.isEmpty()) return;
         ToLongFunction<NavigableSet<Long>> interval = each -> (each.last() - each.first()) / (each.size() - 1);
         long late = known.stream()
-                .filter(each -> nowMillis > each.last() + interval.applyAsLong(each) + steps.millis() / 2)
+                .filter(each -> nowMillis > each.last() + interval.applyAsLong(each) + JITTER_MILLIS)
                 .count();
         long age =
                 nowMillis - known.stream().mapToLong(NavigableSet::last).max().orElseThrow();

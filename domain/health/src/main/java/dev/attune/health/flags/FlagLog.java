@@ -4,7 +4,6 @@ import dev.attune.model.flags.FlagOrigin;
 import dev.attune.model.flags.FlagReport;
 import dev.attune.model.flags.FlagVersion;
 import dev.attune.signals.series.Steps;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ public final class FlagLog {
     private static final int USER_BYTES = 110;
 
     private final Steps steps;
-    private final Map<FlagReport.Use, Long> uses = new HashMap<>();
+    private final Map<FlagReport.Use, Long> uses = new LinkedHashMap<>();
     private final Map<FlagVersion, FlagTrial> trials = new LinkedHashMap<>();
 
     public FlagLog(Steps steps) {
@@ -57,7 +56,7 @@ public final class FlagLog {
 
     /** Returns when each flag was last reported, in epoch milliseconds. */
     public Map<FlagReport.Use, Long> listUses() {
-        return Map.copyOf(uses);
+        return new LinkedHashMap<>(uses);
     }
 
     /** Judges the definitions that have had work at or after a time, the oldest first. */

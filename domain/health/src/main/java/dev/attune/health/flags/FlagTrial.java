@@ -6,7 +6,7 @@ import dev.attune.model.flags.UserSample;
 import dev.attune.model.flags.UserSample.Tally;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -27,7 +27,7 @@ final class FlagTrial {
     /** The users since some time. All variants begin again together. */
     private static final class Window {
         final long lengthMillis;
-        final Map<String, UserSample> samples = new HashMap<>();
+        final Map<String, UserSample> samples = new LinkedHashMap<>();
         long sinceMillis;
 
         Window(long lengthMillis, long sinceMillis) {

@@ -149,7 +149,7 @@ final class BootVersionsIT {
         release("moved", "greeting: hello\npool.size: 5\nshop.discount: 1");
         String annotation = "@com.alibaba.nacos.api.config.annotation.NacosValue(\"${size}\") ";
         fields = annotation + "int preset = 1; " + annotation + "int forgotten;";
-        try (RunningProcess application = launcher("2.7.18", "moved", List.of("com.alibaba.nacos:nacos-client:3.3.0"))
+        try (RunningProcess application = launcher("2.7.18", "moved", List.of("com.alibaba.nacos:nacos-client:1.4.8"))
                 .start()) {
             assertThat(application.awaitExit(TIMEOUT)).isNotZero();
             assertThat(application.output()).contains("sample.StarterApplication.forgotten would stay empty", "@Value");

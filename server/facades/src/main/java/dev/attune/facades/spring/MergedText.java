@@ -1,5 +1,6 @@
 package dev.attune.facades.spring;
 
+import dev.attune.config.record.JsonFactories;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.BigIntegerNode;
@@ -28,7 +29,7 @@ import org.yaml.snakeyaml.Yaml;
 
 /** Merges an application's property sources, by precedence, into one file. */
 final class MergedText {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactories.builder().build());
     private static final Pattern BOOLEAN = Pattern.compile("(?i)true|false");
     private static final Pattern WHOLE = Pattern.compile("-?[0-9]+");
     private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9]{1,100}(\\.[0-9]{1,100})?([eE][-+]?[0-9]{1,3})?");

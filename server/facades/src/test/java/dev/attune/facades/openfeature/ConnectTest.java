@@ -31,7 +31,8 @@ final class ConnectTest {
     private static final String FLAGS = """
             {"flags": {
               "colour": {"state": "ENABLED", "variants": {"red": "#f00"}, "defaultVariant": "red"},
-              "broken": {"state": "ENABLED", "variants": {"red": "#f00"}, "targeting": {"$ref": "absent"}}}}
+              "broken": {"state": "ENABLED", "variants": {"red": "#f00"}, "targeting": {"$ref": "loop"}}},
+             "$evaluators": {"loop": {"!": {"$ref": "loop"}}}}
             """;
     private static final byte[] EMPTY_ENVELOPE = {0, 0, 0, 0, 2, '{', '}'};
 

@@ -238,6 +238,10 @@ final class ServicesTest {
                 "InstanceRegistry.joined/5",
                 read,
                 by -> instances.local().joined(by, INSTANCE, Set.of(), true, "192.0.2.1"));
+        matrix.row(
+                "InstanceRegistry.followsFor/4",
+                read,
+                by -> instances.local().followsFor(by, INSTANCE, Set.of(), "192.0.2.1"));
         matrix.row("InstanceRegistry.follows/3", read, by -> instances.local().follows(by, INSTANCE, Set.of()));
         matrix.row(
                 "InstanceRegistry.follows/4",

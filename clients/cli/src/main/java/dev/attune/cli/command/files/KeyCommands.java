@@ -230,7 +230,7 @@ public final class KeyCommands {
     }
 
     /** The command {@code attune unset}. */
-    @Command(description = "Remove keys, list elements or whole maps from a file, in one write.")
+    @Command(description = "Remove keys, list elements or whole maps, in one write.")
     public static final class UnsetKey extends BaseCommand {
         @Mixin
         FileArgument argument = new FileArgument();

@@ -38,9 +38,10 @@ final class AccidentCheck {
         if (batch.metadata().kind() == ReleaseKind.TUNING) return plan;
         List<Plan.PlannedEdit> meant = new ArrayList<>();
         Map<Coordinate, AttuneException> failures = new LinkedHashMap<>(plan.failures());
+        ProfileRoleCheck roles = new ProfileRoleCheck(batch);
         for (Plan.PlannedEdit each : plan.files()) {
             try {
-                check(each.resolved(), batch);
+                check(each.resolved(), batch, roles);
                 meant.add(each);
             } catch (AttuneException e) {
                 failures.put(
@@ -50,14 +51,18 @@ final class AccidentCheck {
         return new Plan(batch, meant, plan.conditions(), failures, plan.merged(), plan.ended());
     }
 
-    private static void check(ResolvedEdit resolved, Batch batch) {
+    private static void check(ResolvedEdit resolved, Batch batch, ProfileRoleCheck roles) {
         FileEdit edit = resolved.edit();
         NextContent content = resolved.content();
         FileSnapshot snapshot = resolved.snapshot();
         boolean deletes = edit instanceof FileEdit.Delete && batch.metadata().kind() != ReleaseKind.ROLLBACK;
-        if (deletes) FlagRemovalCheck.run(snapshot, null, batch.metadata().timeMillis());
+        if (deletes) {
+            FlagRemovalCheck.run(snapshot, null, batch.metadata().timeMillis());
+            roles.run(snapshot.view(), edit.file());
+        }
         if (content == null || goesBack(resolved, batch)) return;
         FlagRemovalCheck.run(snapshot, content, batch.metadata().timeMillis());
+        if (snapshot.current() == 0) roles.run(snapshot.view(), edit.file());
         if (edit instanceof FileEdit.EditKeys) return;
         if (snapshot.current() > 0) {
             checkEmptiness(snapshot, content);

@@ -15,6 +15,7 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.StoreView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,9 +25,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Notes a new file such as {@code db-prod.yaml} that sets a key of {@code db-dev.yaml}, although Spring applications load both. Blocks. */
+/** Notes a new file or key by which a Spring application gets values of {@code db-dev.yaml} beside those of {@code db-prod.yaml}. Blocks. */
 final class SiblingNotes {
-    private static final int GROUPS_MAX = 20;
+    private static final int CHECKED_MAX = 40;
     private static final int SIBLINGS_MAX = 3;
     private static final int KEY_LENGTH_MAX = 200;
 
@@ -34,31 +35,35 @@ final class SiblingNotes {
 
     static void check(StoreView view, Plan plan) {
         Map<Coordinate, ResolvedEdit> edits = new HashMap<>();
-        Map<String, ResolvedEdit> created = new LinkedHashMap<>();
+        List<ResolvedEdit> candidates = new ArrayList<>();
         for (Plan.PlannedEdit each : plan.files()) {
             ResolvedEdit edit = each.resolved();
             edits.put(edit.file(), edit);
             String prefix = findPrefix(edit.file().file());
-            if (!prefix.isEmpty()
-                    && each.snapshot().current() == 0
-                    && edit.content() != null
-                    && created.size() < GROUPS_MAX)
-                created.putIfAbsent(edit.file().application() + "/" + prefix, edit);
+            if (!prefix.isEmpty() && edit.content() != null) candidates.add(edit);
         }
-        List<String> notes = new ArrayList<>();
+        candidates.sort(Comparator.comparing(each -> each.snapshot().current() > 0));
+        Map<String, String> notes = new LinkedHashMap<>();
         try {
-            for (ResolvedEdit each : created.values())
-                findClash(view, each, edits).ifPresent(notes::add);
+            for (ResolvedEdit each : candidates.subList(0, Math.min(CHECKED_MAX, candidates.size()))) {
+                Coordinate file = each.file();
+                // An urgent write must not wait for the comparison of contents.
+                if (each.snapshot().current() > 0 && plan.isUrgent()) continue;
+                String group = file.application() + "/" + findPrefix(file.file());
+                if (!notes.containsKey(group)) findClash(view, each, edits).ifPresent(note -> notes.put(group, note));
+            }
         } catch (AttuneException e) {
             // A sibling may be too large for this node to parse.
             if (e.code() != ErrorCode.TOO_LARGE) throw e;
         }
-        WriteChecks.summarize(notes).ifPresent(RequestWarnings::addNote);
+        WriteChecks.summarize(List.copyOf(notes.values())).ifPresent(RequestWarnings::addNote);
     }
 
     /** Returns the name up to its last dash; empty if it has none, or if the file is not for Spring. */
     private static String findPrefix(String file) {
         Format format = Format.of(file);
+        // Each of these has its profile.
+        if (file.startsWith("application-")) return "";
         if (Names.hasFolder(file) || (format != Format.YAML && format != Format.PROPERTIES)) return "";
         return file.substring(0, ProfileFiles.stem(file).lastIndexOf('-') + 1);
     }
@@ -67,26 +72,51 @@ final class SiblingNotes {
         Coordinate file = edit.file();
         String name = file.file();
         String prefix = findPrefix(name);
-        List<String> loaded = ProfileFiles.select(listFiles(view, file, edits), null);
-        List<String> siblings = loaded.stream()
+        FileSnapshot snapshot = edit.snapshot();
+        boolean created = snapshot.current() == 0;
+        Set<String> own = readKeys(snapshot, edits);
+        Set<String> added = new TreeSet<>(own);
+        if (!created) added.removeAll(readKeys(snapshot, Map.of()));
+        if (!created && added.isEmpty()) return Optional.empty();
+        Set<String> files = listFiles(view, file, edits);
+        Set<String> ofProfiles = ProfileFiles.onlyWithProfile(files).keySet();
+        boolean forAll = !ofProfiles.contains(name);
+        if (!created && !forAll) return Optional.empty();
+        List<String> siblings = files.stream()
                 .filter(each -> findPrefix(each).equals(prefix)
-                        && !ProfileFiles.stem(each).equals(ProfileFiles.stem(name)))
+                        && !ProfileFiles.stem(each).equals(ProfileFiles.stem(name))
+                        && (forAll || !ofProfiles.contains(each)))
+                .sorted(Comparator.comparing(each -> !ofProfiles.contains(each)))
                 .limit(SIBLINGS_MAX)
                 .toList();
-        if (!loaded.contains(name) || siblings.isEmpty()) return Optional.empty();
-        Map<String, String> own = readKeys(edit.snapshot(), edits);
+        String base = prefix.substring(0, prefix.length() - 1)
+                + name.substring(ProfileFiles.stem(name).length());
         for (String sibling : siblings) {
+            if (!forAll) return Optional.of(describeLoaded(file.application(), sibling, name, base));
             Coordinate other = new Coordinate(file.environment(), file.application(), file.cluster(), sibling);
-            Map<String, String> theirs = readKeys(edit.snapshot().readOther(other), edits);
-            for (String key : own.keySet())
-                if (theirs.containsKey(key) && !Imports.isImport(key))
-                    return Optional.of(file.application() + "/" + name + " and " + sibling + " both set "
-                            + Excerpts.truncate(key, KEY_LENGTH_MAX)
-                            + ". A Spring application loads both, and prefers that of an active profile. To load only that one, add "
-                            + prefix.substring(0, prefix.length() - 1)
-                            + name.substring(ProfileFiles.stem(name).length()) + ".");
+            Set<String> theirs = readKeys(snapshot.readOther(other), edits);
+            Optional<String> common = own.stream().filter(theirs::contains).findFirst();
+            if (created && common.isPresent() && !ofProfiles.contains(sibling))
+                return Optional.of(file.application() + "/" + name + " and " + sibling + " both set "
+                        + Excerpts.truncate(common.get(), KEY_LENGTH_MAX)
+                        + ". A Spring application loads both, and prefers that of an active profile. To load only that one, add "
+                        + base + " with --accept-warning hides-keys.");
+            // Without a common key or a profile, the files are parts of a whole, such as db-pool.yaml and db-url.yaml.
+            if (common.isEmpty() && !ofProfiles.contains(sibling)) continue;
+            for (String key : added)
+                if (!theirs.contains(key))
+                    return Optional.of("Every Spring instance gets " + Excerpts.truncate(key, KEY_LENGTH_MAX) + " from "
+                            + file.application() + "/" + name + ", also beside " + sibling
+                            + ". To load each only for its profile, add " + base
+                            + " with --accept-warning hides-keys.");
+            if (created) return Optional.of(describeLoaded(file.application(), name, sibling, base));
         }
         return Optional.empty();
+    }
+
+    private static String describeLoaded(String application, String forAll, String ofProfile, String base) {
+        return "Every Spring instance loads " + application + "/" + forAll + ", also beside " + ofProfile
+                + ". To load each only for its profile, add " + base + " with --accept-warning hides-keys.";
     }
 
     private static Set<String> listFiles(StoreView view, Coordinate file, Map<Coordinate, ResolvedEdit> edits) {
@@ -102,14 +132,17 @@ final class SiblingNotes {
         return names;
     }
 
-    private static Map<String, String> readKeys(FileSnapshot file, Map<Coordinate, ResolvedEdit> edits) {
+    private static Set<String> readKeys(FileSnapshot file, Map<Coordinate, ResolvedEdit> edits) {
         ResolvedEdit edit = edits.get(file.file());
         NextContent next = edit == null ? null : edit.content();
-        return Objects.requireNonNullElse(
+        Map<String, String> values = Objects.requireNonNullElse(
                 (next == null
                                 ? file.parse(file.format(), file.readCurrentContent())
                                 : file.parse(next.format(), next.bytes()))
                         .keys(),
                 Map.of());
+        Set<String> keys = new TreeSet<>(values.keySet());
+        keys.removeIf(Imports::isImport);
+        return keys;
     }
 }

@@ -159,6 +159,44 @@ final class KeptSpellingTest {
         assertThat(put(named("db-test.yaml"), "url: test\n").listNotes()).isEmpty();
     }
 
+    @Test
+    void siblingOfAProfilesFile_isNoted_whenItIsCreatedOrGetsAKeyOfItsOwn() {
+        put(named("application-prod.yaml"), "a: 1\n");
+        put(named("db-dev.yaml"), "url: dev\n");
+
+        assertThat(put(named("db-prod.yaml"), "url: prod\n").listNotes())
+                .singleElement()
+                .asString()
+                .contains("loads orders/db-dev.yaml, also beside db-prod.yaml", "add db.yaml");
+        assertThat(put(named("db-dev.yaml"), "url: dev\ndrop: true\n").listNotes())
+                .singleElement()
+                .asString()
+                .contains("gets drop from orders/db-dev.yaml, also beside db-prod.yaml", "add db.yaml");
+        assertThat(put(named("db-dev.yaml"), "url: other\ndrop: true\n").listNotes())
+                .isEmpty();
+        assertThat(put(named("db-prod.yaml"), "url: prod\npool: 1\n").listNotes())
+                .isEmpty();
+        assertThat(put(named("db-dev.yaml"), "url: dev\ndrop: true\npool: 2\n").listNotes())
+                .isEmpty();
+        assertThat(put(named("db-test.yaml"), "seed: 1\n").listNotes())
+                .singleElement()
+                .asString()
+                .contains("gets seed from orders/db-test.yaml, also beside db-prod.yaml");
+    }
+
+    @Test
+    void keyThatOnlyOneOfTwoClashingSiblingsGets_isNoted() {
+        put(named("db-dev.yaml"), "url: dev\n");
+        put(named("db-pool.yaml"), "size: 1\n");
+        put(named("db-prod.yaml"), "url: prod\n");
+
+        assertThat(put(named("db-pool.yaml"), "size: 1\nidle: 1\n").listNotes()).isEmpty();
+        assertThat(put(named("db-dev.yaml"), "url: dev\ndrop: true\n").listNotes())
+                .singleElement()
+                .asString()
+                .contains("gets drop from orders/db-dev.yaml, also beside db-prod.yaml");
+    }
+
     private static Coordinate named(String file) {
         return new Coordinate("prod", "orders", "default", file);
     }

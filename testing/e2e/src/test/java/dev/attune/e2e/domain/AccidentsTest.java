@@ -14,6 +14,8 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +39,7 @@ final class AccidentsTest extends SharedNodeFixture {
     }
 
     /**
-     * A write beside the file {@code prodN/shop/app.yaml}, which has the {@link #CONTENT}.
+     * A write beside the file {@code prodN/shop/app.yaml}, which has the {@link #CONTENT}, and {@code db-dev.yaml}.
      *
      * @param code the code of its refusal; empty if it is harmless
      */
@@ -53,6 +55,9 @@ final class AccidentsTest extends SharedNodeFixture {
                         new Write("prod", "east/app.yaml", "pool: 7\nhosts: [c]\n", ""),
                         new Write("prod", "app.yml", "pool: 7\n", "hides-keys"),
                         new Write("prod", "app-eu.yml", "pool: 7\n", ""),
+                        new Write("prod", "application-dev.yaml", "pool: 7\n", "hides-keys"),
+                        new Write("prod", "db.yaml", "pool: 7\n", "hides-keys"),
+                        new Write("prod", "application-eu.yaml", "pool: 7\n", ""),
                         new Write("prdo", "app.yaml", "pool: 7\n", "similar-name"),
                         new Write("prod9", "app.yaml", "pool: 7\n", ""))
                 .flatMap(write -> Stream.of(Door.values())
@@ -66,6 +71,7 @@ final class AccidentsTest extends SharedNodeFixture {
     void accident_isRefusedUntilItIsAccepted_andItsNeighborIsReleased(Door door, Write write) throws Exception {
         int number = 100 + environments.incrementAndGet();
         put("prod" + number + "/shop/app.yaml", CONTENT);
+        put("prod" + number + "/shop/db-dev.yaml", "url: dev\n");
         String environment = write.environment + number;
         String address = environment + "/shop/" + write.file;
         String before = run("get " + address).out();
@@ -95,6 +101,59 @@ final class AccidentsTest extends SharedNodeFixture {
         assertThat(rest("").send("POST", "/api/v1/envs/claim/changes", request.formatted(1))
                         .body())
                 .contains("DRAFT");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "file delete %s/shop/application-prod.yaml",
+                "release %s --strategy atomic --wait --delete shop/application-prod.yaml",
+                "change create %s --submit --delete shop/application-prod.yaml"
+            })
+    void deletionThatGivesAProfilesFileToAllInstances_isRefusedUntilItIsAccepted(String command) throws Exception {
+        String line = command.formatted(importProfiles());
+
+        assertThat(run(line).text())
+                .contains("db-prod.yaml (prod -> *)", "--accept-warning hides-keys")
+                .doesNotContain("db-dev.yaml");
+        assertPasses(line + " --accept-warning hides-keys");
+    }
+
+    @Test
+    void undo_andAWriteThatKeepsTheProfiles_needNoOption() throws Exception {
+        String environment = importProfiles();
+        String shop = environment + "/shop/";
+        write("one.yaml", "one: 1\n");
+
+        assertPasses("put " + shop + "east/application-prod.yaml -f one.yaml --accept-warning hides-keys");
+        assertPasses("file delete " + shop + "east/application-prod.yaml");
+        for (String line : List.of(
+                "put " + shop + "application-dev.yaml -f one.yaml", "file delete " + shop + "application-prod.yaml")) {
+            Matcher write =
+                    Pattern.compile("write (\\d+)").matcher(assertPasses(line + " --accept-warning hides-keys"));
+            assertThat(write.find()).isTrue();
+            assertPasses("rollback " + environment + " --write " + write.group(1));
+        }
+        assertPasses(
+                "release " + environment
+                        + " --strategy atomic --wait --put shop/application-prod.yml=one.yaml --delete shop/application-prod.yaml");
+        assertPasses("application rename " + environment + "/shop store");
+        assertPasses("application delete " + environment + "/store --with-files");
+    }
+
+    /** Returns the new environment. */
+    private String importProfiles() throws Exception {
+        String environment = "profiles" + environments.incrementAndGet();
+        for (String file : List.of("db-dev", "db-prod", "application-prod"))
+            write(environment + "/" + file + ".yaml", "name: " + file + "\n");
+        assertPasses("apply " + environment + "/shop " + environment);
+        return environment;
+    }
+
+    private String assertPasses(String line) {
+        ProcessResult result = run(line);
+        assertThat(result.code()).as(result.text()).isZero();
+        return result.text();
     }
 
     /** Returns the refusal, or an empty string. */

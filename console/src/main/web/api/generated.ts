@@ -1260,6 +1260,8 @@ export interface components {
             comparisons: components["schemas"]["FlagUsageResponseComparison"][];
             /** @description The newest harmful variant of each flag, for a day. */
             findings: components["schemas"]["FlagUsageResponseFinding"][];
+            /** @description The flags that a rollout is changing, so that some instances have another version. */
+            pending: components["schemas"]["FlagUsageResponsePending"][];
         };
         FlagUsageResponseComparison: {
             flag: string;
@@ -1275,6 +1277,12 @@ export interface components {
             takenBack: boolean;
             /** @description The harm, and what Attune did or advises, in sentences. */
             message: string;
+        };
+        FlagUsageResponsePending: {
+            flag: string;
+            serves: string;
+            /** Format: int64 */
+            rollout: number;
         };
         FlagUsageResponseUse: {
             flag: string;
@@ -1298,6 +1306,11 @@ export interface components {
              * @description The recent users that the verdict is based on; at most 512.
              */
             users: number;
+            /**
+             * Format: int32
+             * @description Those of them who had a failure.
+             */
+            failingUsers: number;
             /** @description worse, no-harm-seen or too-few-users */
             verdict: string;
         };
@@ -3497,6 +3510,7 @@ export type FlagPreviewResponse = components['schemas']['FlagPreviewResponse'];
 export type FlagUsageResponse = components['schemas']['FlagUsageResponse'];
 export type FlagUsageResponseComparison = components['schemas']['FlagUsageResponseComparison'];
 export type FlagUsageResponseFinding = components['schemas']['FlagUsageResponseFinding'];
+export type FlagUsageResponsePending = components['schemas']['FlagUsageResponsePending'];
 export type FlagUsageResponseUse = components['schemas']['FlagUsageResponseUse'];
 export type FlagUsageResponseVariant = components['schemas']['FlagUsageResponseVariant'];
 export type GrantInfo = components['schemas']['GrantInfo'];

@@ -882,6 +882,7 @@ export const en = {
   countingBegan: "Counting began",
   variant: "Variant",
   variantUsers: "Users",
+  variantFailingUsers: "Failing users",
   variantWork: "Requests, messages and jobs",
   variantFailures: "Failures",
   variantLatency: "Mean latency",

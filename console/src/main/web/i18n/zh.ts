@@ -841,6 +841,7 @@ export const zh: Words = {
   countingBegan: "开始统计",
   variant: "变体",
   variantUsers: "用户数",
+  variantFailingUsers: "失败的用户",
   variantWork: "请求、消息和任务",
   variantFailures: "失败",
   variantLatency: "平均延迟",

@@ -91,6 +91,7 @@ export function FlagResultsDialog({ file, flag }: { file: Coordinate; flag: Flag
                   columns={[
                     { title: t.variant, kind: "text", cell: ({ name }) => <strong>{name}</strong> },
                     { title: t.variantUsers, cell: ({ users }) => users },
+                    { title: t.variantFailingUsers, cell: ({ failingUsers }) => failingUsers },
                     { title: t.variantWork, cell: ({ work }) => work },
                     {
                       title: t.variantFailures,

@@ -23,7 +23,14 @@ public record FlagUsageResponse(
         List<Comparison> comparisons,
 
         @JsonPropertyDescription("The newest harmful variant of each flag, for a day.")
-        List<Finding> findings) {
+        List<Finding> findings,
+
+        @JsonPropertyDescription("The flags that a rollout is changing, so that some instances have another version.")
+        List<Pending> pending) {
+
+    /** What a flag serves on the instances that a rollout has reached. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Pending(String flag, String serves, long rollout) {}
 
     /** An application's use of a flag. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -49,6 +56,9 @@ public record FlagUsageResponse(
 
             @JsonPropertyDescription("The recent users that the verdict is based on; at most 512.")
             int users,
+
+            @JsonPropertyDescription("Those of them who had a failure.")
+            int failingUsers,
 
             @JsonPropertyDescription("worse, no-harm-seen or too-few-users")
             String verdict) {}

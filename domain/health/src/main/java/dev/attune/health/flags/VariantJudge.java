@@ -41,11 +41,12 @@ final class VariantJudge {
     static VariantVerdict judge(Collection<Tally> own, Collection<Tally> others) {
         VariantJudge judge = new VariantJudge(own, others);
         boolean hasEnough = Math.min(own.size(), others.size()) >= USERS_MIN;
+        int failing = (int) own.stream().filter(each -> each.failures() > 0).count();
         return judge.findFailures()
                 .or(judge::findSlowness)
-                .map(harm -> new VariantVerdict(Result.WORSE, own.size(), harm))
-                .orElseGet(() ->
-                        new VariantVerdict(hasEnough ? Result.NO_HARM_SEEN : Result.TOO_FEW_USERS, own.size(), ""));
+                .map(harm -> new VariantVerdict(Result.WORSE, own.size(), failing, harm))
+                .orElseGet(() -> new VariantVerdict(
+                        hasEnough ? Result.NO_HARM_SEEN : Result.TOO_FEW_USERS, own.size(), failing, ""));
     }
 
     private Optional<String> findFailures() {

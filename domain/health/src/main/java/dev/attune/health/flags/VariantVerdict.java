@@ -6,9 +6,10 @@ import java.util.Locale;
  * How the users of a variant fare, compared with those of the other variants.
  *
  * @param users the sampled users of the variant
+ * @param failingUsers those of them who had a failure
  * @param harm the figures in words; empty unless it is worse
  */
-public record VariantVerdict(Result result, int users, String harm) {
+public record VariantVerdict(Result result, int users, int failingUsers, String harm) {
     /** The results, the most important first. */
     public enum Result {
         WORSE,

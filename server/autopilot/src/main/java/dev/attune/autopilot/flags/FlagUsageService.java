@@ -7,8 +7,13 @@ import dev.attune.api.ApiValues;
 import dev.attune.api.flags.FlagUsageResponse;
 import dev.attune.autopilot.signals.LeaderFlagLogs;
 import dev.attune.autopilot.signals.SignalNode;
+import dev.attune.config.flags.Flag;
+import dev.attune.config.flags.FlagFile;
+import dev.attune.config.flags.FlagWords;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
+import dev.attune.config.release.Pointer;
+import dev.attune.config.release.RolloutLock;
 import dev.attune.health.flags.FlagStanding;
 import dev.attune.http.Json;
 import dev.attune.model.config.Coordinate;
@@ -29,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -96,7 +102,8 @@ public final class FlagUsageService {
                             .map(FlagFinding::decode)
                             .filter(each -> each.owner().equals(application) && isVisible.test(each.application()))
                             .map(FlagUsageService::toFinding)
-                            .toList());
+                            .toList(),
+                    listPending(readFile(view, environment, application)));
         });
     }
 
@@ -118,12 +125,29 @@ public final class FlagUsageService {
             StoreView view, String environment, EvaluatedFlags uses, EvaluatedFlags.Entry entry) {
         return entry.origin() == FlagOrigin.MISSING
                 && Stream.of(uses.application(), FlagSources.SHARED_APPLICATION)
-                        .map(each -> FileSnapshot.read(
-                                view,
-                                new FileSnapshot.SettingsCache(),
-                                new Coordinate(environment, each, Coordinate.DEFAULT_CLUSTER, FlagSources.FILE)))
+                        .map(each -> readFile(view, environment, each))
                         .flatMap(file -> ReportedFlag.readFlags(file, file.current()).stream())
                         .noneMatch(flags -> flags.find(entry.flag()).isPresent());
+    }
+
+    private static FileSnapshot readFile(StoreView view, String environment, String owner) {
+        return FileSnapshot.read(
+                view,
+                new FileSnapshot.SettingsCache(),
+                new Coordinate(environment, owner, Coordinate.DEFAULT_CLUSTER, FlagSources.FILE));
+    }
+
+    private static List<FlagUsageResponse.Pending> listPending(FileSnapshot file) {
+        Optional<FlagFile> current = ReportedFlag.readFlags(file, file.current());
+        List<FlagUsageResponse.Pending> pending = new ArrayList<>();
+        for (RolloutLock lock : file.pointer().map(Pointer::locks).orElse(List.of())) {
+            FlagFile next = ReportedFlag.readFlags(file, lock.release()).orElse(null);
+            if (next == null || lock.isOfWrite()) continue;
+            for (Flag each : next.flags())
+                if (!next.readDefinition(each.name()).equals(current.flatMap(all -> all.readDefinition(each.name()))))
+                    pending.add(new FlagUsageResponse.Pending(each.name(), FlagWords.summarize(each), lock.rollout()));
+        }
+        return pending;
     }
 
     /** Returns the newest definition of each flag that instances still get. */
@@ -158,6 +182,7 @@ public final class FlagUsageService {
                 Math.round(variant.total().failures()),
                 Double.isFinite(seconds) ? Math.round(10_000 * seconds) / 10.0 : null,
                 variant.verdict().users(),
+                variant.verdict().failingUsers(),
                 variant.verdict().result().word());
     }
 

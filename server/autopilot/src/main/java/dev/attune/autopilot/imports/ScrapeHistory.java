@@ -88,7 +88,7 @@ final class ScrapeHistory {
         SortedMap<Long, List<Value>> scrapes = new TreeMap<>();
         for (RawSeries each : series) {
             SortedMap<String, String> labels = each.readOwnLabels();
-            process.labels().forEach(labels::remove);
+            labels.entrySet().removeAll(process.labels().entrySet());
             labels.keySet().removeAll(List.of(WorkQueries.NAME, "cohort"));
             Name name = new Name(translate(each.labels().getOrDefault(WorkQueries.NAME, "unnamed")), labels);
             for (RawSeries.Point point : each.points())

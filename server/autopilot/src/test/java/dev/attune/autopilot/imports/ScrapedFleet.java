@@ -83,7 +83,7 @@ public final class ScrapedFleet implements AutoCloseable {
         private final String address;
         private final Map<Boolean, List<Map<String, String>>> timers;
         // The count and the sum of each timer.
-        private final Map<Map<String, String>, double[]> totals = new IdentityHashMap<>();
+        private final IdentityHashMap<Map<String, String>, double[]> totals = new IdentityHashMap<>();
         private double refusedCalls;
 
         Pod(int number, ScrapeSetup setup) {

@@ -205,17 +205,35 @@ final class FlagGuardTest extends SharedNodeFixture {
                 .variants();
         assertThat(variants)
                 .containsExactly(
-                        new FlagUsageResponse.Variant("off", 300, 300, null, 300, "worse"),
-                        new FlagUsageResponse.Variant("on", 100, 0, 5.0, 100, "no-harm-seen"));
+                        new FlagUsageResponse.Variant("off", 300, 300, null, 300, 300, "worse"),
+                        new FlagUsageResponse.Variant("on", 100, 0, 5.0, 100, 0, "no-harm-seen"));
         assertThat(ok("flag show " + environment + "/shop new-ui"))
-                .containsPattern("off +300 +300 +300 \\(100.0%\\) +- +worse")
-                .containsPattern("on +100 +100 +0 \\(0.0%\\) +5.0 ms +no harm seen");
+                .containsPattern("off +300 +300 +300 +300 \\(100.0%\\) +- +worse")
+                .containsPattern("on +100 +0 +100 +0 \\(0.0%\\) +5.0 ms +no harm seen");
         // A finding elsewhere shows that the guard has had a round.
         put(environment + "/till/flags.json", toFile(25, 5));
         serve(connect("till"), FlagOrigin.OWN, 1, "on");
         awaitFinding("till");
         assertThat(awaitUsage("shop", any -> true).findings()).isEmpty();
         assertThat(ok("get " + file)).isEqualTo(toFile(25, 5));
+    }
+
+    @Test
+    void variantThatOnlyARolloutServes_isShown_andItsHarmStopsThatRollout() throws Exception {
+        put(file, toFile(1, 5));
+        ok("environment protect " + environment);
+        FlagCounter counter = connect("shop");
+        write("raised.json", toFile(25, 5));
+        ok("release " + environment + " --put shop/flags.json=raised.json --strategy staged --stage 1:600");
+        awaitUsage("shop", each -> !each.pending().isEmpty());
+        assertThat(ok("flag show " + environment + "/shop new-ui"))
+                .contains("releasing:  on 25% · off 75%, in rollout 1");
+
+        serve(counter, FlagOrigin.OWN, 2, "on");
+
+        assertThat(awaitFinding("shop").message()).contains("Attune stopped the write");
+        awaitUsage("shop", each -> each.pending().isEmpty());
+        assertThat(ok("get " + file)).isEqualTo(toFile(1, 5));
     }
 
     @Test

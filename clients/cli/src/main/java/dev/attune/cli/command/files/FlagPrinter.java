@@ -15,6 +15,7 @@ import dev.attune.config.flags.Flag;
 import dev.attune.config.flags.FlagWords;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.flags.UserSample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +44,11 @@ final class FlagPrinter {
         Table table = Table.of("FLAG", "SERVES", "LAST USED");
         for (Flag each : flags) {
             rows.add(toJson(each, usage));
-            table.row(each.name(), FlagWords.summarize(each), usage.describeUses(each.name()));
+            String serves = FlagWords.summarize(each)
+                    + usage.describePending(each.name()).stream()
+                            .map(text -> " (being released: " + text + ")")
+                            .collect(Collectors.joining());
+            table.row(each.name(), serves, usage.describeUses(each.name()));
         }
         usage.response.ifPresent(found -> json.set("missing", found.json().get("missing")));
         Table missing = Table.of("MISSING FLAG", "ASKED FOR BY", "LAST");
@@ -68,10 +73,11 @@ final class FlagPrinter {
                         .collect(Collectors.joining(", ")));
         addLines(lines, "serves:     ", FlagWords.describe(flag));
         if (flag.isSuspended()) addLines(lines, "when on:    ", FlagWords.describeRules(flag));
+        addLines(lines, "releasing:  ", usage.describePending(flag.name()));
         lines.add("last used:  " + usage.describeUses(flag.name()));
         for (var each : usage.list(FlagUsageResponse::findings))
             if (each.flag().equals(flag.name()))
-                lines.add("harm:       " + TimeFormatter.show(each.time()) + ": " + each.message());
+                lines.add("last harm:  " + TimeFormatter.show(each.time()) + ": " + each.message());
         StringBuilder text = new StringBuilder();
         lines.forEach(each -> text.append(SafeText.line(each)).append('\n'));
         for (var each : usage.list(FlagUsageResponse::comparisons))
@@ -86,11 +92,12 @@ final class FlagPrinter {
     }
 
     private static Table toTable(List<FlagUsageResponse.Variant> variants) {
-        Table table = Table.of("VARIANT", "USERS", "WORK", "FAILURES", "MEAN LATENCY", "VERDICT");
+        Table table = Table.of("VARIANT", "USERS", "FAILING USERS", "WORK", "FAILURES", "MEAN LATENCY", "VERDICT");
         for (var each : variants)
             table.row(
                     each.name(),
-                    each.users(),
+                    each.users() + (each.users() == UserSample.USERS_MAX ? " (a sample)" : ""),
+                    each.failingUsers(),
                     each.work(),
                     String.format(
                             Locale.ROOT,
@@ -111,7 +118,7 @@ final class FlagPrinter {
         FlagWords.describe(flag).forEach(json.putArray("serves")::add);
         flag.shares().forEach(json.putObject("shares")::put);
         usage.response.ifPresent(found -> {
-            for (String part : List.of("uses", "comparisons", "findings"))
+            for (String part : List.of("uses", "comparisons", "findings", "pending"))
                 found.json()
                         .path(part)
                         .valueStream()
@@ -136,6 +143,13 @@ final class FlagPrinter {
     private record Usage(Optional<ApiResponse<FlagUsageResponse>> response) {
         <T> List<T> list(Function<FlagUsageResponse, List<T>> part) {
             return response.map(each -> part.apply(each.body())).orElse(List.of());
+        }
+
+        List<String> describePending(String flag) {
+            return list(FlagUsageResponse::pending).stream()
+                    .filter(each -> each.flag().equals(flag))
+                    .map(each -> each.serves() + ", in rollout " + each.rollout())
+                    .toList();
         }
 
         String describeUses(String flag) {

@@ -27,6 +27,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FlagSources;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -122,6 +123,9 @@ abstract class FlagWriteCommand extends BaseCommand {
         try {
             return edit(flags);
         } catch (AttuneException e) {
+            if (e.code() == ErrorCode.NOT_FOUND && !FlagSources.isShared(owner.file()))
+                throw new AttuneException(
+                        e.code(), e.getMessage() + " For a shared flag, name only the environment.", e);
             if (!String.valueOf(e.getMessage()).startsWith("variant: ")) throw e;
             throw new IllegalArgumentException("--" + e.getMessage(), e);
         }

@@ -171,6 +171,8 @@ final class FlagReadersTest extends SharedNodeFixture {
 
     @Test
     void canaryRule_ofTheSharedFile_selectsReaders() throws Exception {
+        put("rule", "orders", "a.yaml", "a: 1\n");
+        put("rule", "billing", "a.yaml", "a: 1\n");
         put("rule", "flags", "flags.json", flags("stable"));
         Reader first = read(subscribe(orders("rule", "i1")));
         Reader second = read(subscribe(InstanceSpec.of("i2", "rule", "billing").readingFlags()));
@@ -217,6 +219,7 @@ final class FlagReadersTest extends SharedNodeFixture {
 
     @Test
     void startWithoutANode_hasTheFlagsOfTheOfflineCache() throws Exception {
+        put("offline", "orders", "a.yaml", "a: 1\n");
         put("offline", "flags", "flags.json", flags("ours"));
         subscribe(orders("offline", "i1"));
         closeClients();

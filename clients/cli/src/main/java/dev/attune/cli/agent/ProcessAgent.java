@@ -49,7 +49,7 @@ public final class ProcessAgent implements ConfigParticipant {
      * How changes are applied.
      *
      * @param prefix of all variable names
-     * @param optional whether the program may start without the variables of a file that cannot be read
+     * @param optional whether the program may start without the variables of a file that cannot be read, and with unresolved placeholders
      * @param restart whether a change restarts the program
      * @param signal sent on a change if the program is not restarted; null for none
      * @param splay the longest random delay before a change is applied
@@ -120,13 +120,21 @@ public final class ProcessAgent implements ConfigParticipant {
         VariableSources sources = VariableSources.of(change.after(), files);
         Map<String, String> variables =
                 ProcessVariables.of(sources, settings.prefix).values();
-        Optional<String> unusable = sources.masked().or(() -> findBrokenDotenv(change, sources));
+        Optional<String> unusable =
+                sources.masked().or(() -> findBrokenDotenv(change, sources)).or(() -> findUnresolved(sources));
         if (unusable.isEmpty() && variables.equals(running)) return Optional.empty();
         Optional<String> refusal = unusable.or(() -> ProcessVariables.findOversized(sources.keys(), settings.prefix))
                 .or(() -> ProcessVariables.findOversized(variables, ""))
                 .or(() -> settings.check.run(WORKING_DIRECTORY, variables).map(change::maskValues));
         if (running != null) refusal.ifPresent(reason -> log.accept("attune: configuration rejected: " + reason));
         return refusal;
+    }
+
+    private Optional<String> findUnresolved(VariableSources sources) {
+        if (settings.optional) return Optional.empty();
+        return sources.unresolved().stream()
+                .findFirst()
+                .map(reason -> reason + "; to pass it as it is, add --optional");
     }
 
     /** Even if the configuration is optional, a restart must not drop the variables of a file that was valid before. */

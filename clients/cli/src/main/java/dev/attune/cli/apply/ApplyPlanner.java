@@ -337,7 +337,7 @@ public final class ApplyPlanner {
             add(each);
         }
         for (PlannedFile each : differing)
-            TypoFinder.findWarnings(Format.of(each.file().file()), each.text())
+            TypoFinder.findWarnings(each.file().file(), Format.of(each.file().file()), each.text())
                     .forEach(warning ->
                             warnings.add(WarningCode.TYPO.with(warning).about(each.path())));
         planDeletions(absent, prune);

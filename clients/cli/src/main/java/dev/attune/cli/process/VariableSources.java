@@ -10,11 +10,13 @@ import dev.attune.model.config.FileContent;
 import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.MergedKeys;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -26,13 +28,17 @@ import java.util.stream.Stream;
  * @param unreadable the {@code .env} files that are not valid
  * @param dataFiles the files whose keys are left out
  * @param masked the error for a needed secret that the token may not read
+ * @param unresolved a message for each key with a placeholder that has no value
+ * @param clashes a message for each pair of files that give a key different values, unless the files were named
  */
 public record VariableSources(
         Map<String, String> keys,
         Map<String, Map<String, String>> dotenv,
         Set<String> unreadable,
         Set<String> dataFiles,
-        Optional<String> masked) {
+        Optional<String> masked,
+        List<String> unresolved,
+        List<String> clashes) {
 
     /** Reads the named files in their order. If none is named, reads all files except data files. */
     public static VariableSources of(ConfigSnapshot snapshot, List<String> named) {
@@ -41,6 +47,9 @@ public record VariableSources(
         Set<String> unreadable = new TreeSet<>();
         Set<String> dataFiles = new TreeSet<>();
         List<String> masked = new ArrayList<>();
+        List<String> unresolved = new ArrayList<>();
+        List<String> clashes = new ArrayList<>();
+        Map<String, String> fileByKey = new HashMap<>();
         for (String name : named.isEmpty() ? snapshot.files().keySet() : named) {
             FileContent file = snapshot.files().get(name);
             if (file == null) continue;
@@ -48,11 +57,20 @@ public record VariableSources(
             if (own != null && named.isEmpty() && DataFiles.isDataFile(name, file.text(), own)) {
                 dataFiles.add(name);
             } else if (own != null) {
-                for (String key : keys.add(own))
+                if (named.isEmpty()) clashes.addAll(describeClashes(name, own, keys.keys(), fileByKey));
+                Map<String, Set<String>> missing = snapshot.unresolvedPlaceholders(name);
+                for (String key : keys.add(own)) {
+                    fileByKey.put(key, name);
+                    if (missing.containsKey(key))
+                        unresolved.add(
+                                key + " in " + name + " has a placeholder without a value: "
+                                        + String.join(", ", missing.get(key))
+                                        + " (expected: a key or an environment variable of that name, a default, or $${ for literal text)");
                     if (own.getOrDefault(key, "").contains(MaskedSecrets.MASK)
                             && (snapshot.maskedKeys().contains(key) || MaskedSecrets.isIn(file)))
                         masked.add(MaskedSecrets.describe(
                                 key + MaskedSecrets.describeImport(file, key), MaskedSecrets.findSource(file, key)));
+                }
             } else if (isDotenv(name, !named.isEmpty())) {
                 MaskedSecrets.find(List.of(file)).ifPresent(masked::add);
                 parseDotenv(file.text())
@@ -60,7 +78,21 @@ public record VariableSources(
             }
         }
         return new VariableSources(
-                keys.keys(), dotenv, unreadable, dataFiles, masked.stream().findFirst());
+                keys.keys(), dotenv, unreadable, dataFiles, masked.stream().findFirst(), unresolved, clashes);
+    }
+
+    private static List<String> describeClashes(
+            String file, Map<String, String> own, Map<String, String> stronger, Map<String, String> fileByKey) {
+        Map<String, List<String>> lostTo = new TreeMap<>();
+        own.forEach((key, value) -> {
+            String winner = fileByKey.get(key);
+            if (winner != null && !value.equals(stronger.get(key)))
+                lostTo.computeIfAbsent(winner, absent -> new ArrayList<>()).add(key);
+        });
+        return lostTo.entrySet().stream()
+                .map(each -> each.getKey() + " overrides " + file + " for " + String.join(", ", each.getValue())
+                        + "; all files are merged, regardless of profiles, unless --file selects the files to use")
+                .toList();
     }
 
     /** A variant such as {@code .env.example} counts only if it is named. */
@@ -83,13 +115,16 @@ public record VariableSources(
                 + " sets no variables, because it is not a valid .env file (expected: NAME=value lines with closed quotes)";
     }
 
-    /** Returns one warning for each file that is left out. */
+    /** Returns one warning for each file that is left out, each unresolved key and each clash. */
     public List<String> warnings() {
-        return Stream.concat(
+        return Stream.of(
                         unreadable.stream().map(VariableSources::describeUnreadable),
                         dataFiles.stream()
                                 .map(file -> file
-                                        + " is a data file and sets no variables; --file selects the files to use"))
+                                        + " is a data file and sets no variables; --file selects the files to use"),
+                        unresolved.stream(),
+                        clashes.stream())
+                .flatMap(each -> each)
                 .map(warning -> "attune: " + warning)
                 .toList();
     }

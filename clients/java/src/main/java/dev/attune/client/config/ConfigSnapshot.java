@@ -288,6 +288,22 @@ public final class ConfigSnapshot {
         return files;
     }
 
+    /** Returns the keys of a file whose placeholders have neither a value nor a default, each with the missing names. */
+    public Map<String, Set<String>> unresolvedPlaceholders(String file) {
+        FileContent content = findUnresolved(file);
+        Map<String, String> written = HeldBack.keysOf(content);
+        if (content == null
+                || content.layers().isEmpty()
+                || written.values().stream().allMatch(Placeholders::isPlain)) return Map.of();
+        Placeholders placeholders =
+                layers.seen(merge(heldBack.applyTo(received), order)).placeholders();
+        Map<String, Set<String>> missing = new LinkedHashMap<>();
+        written.forEach(
+                (key, value) -> missing.put(key, placeholders.resolve(value).unresolved()));
+        missing.values().removeIf(Set::isEmpty);
+        return missing;
+    }
+
     /** Returns whether the application has no file. The shared feature flags do not count. */
     public boolean isEmpty() {
         return files.keySet().stream().allMatch(FlagSources.SHARED_FILE::equals);

@@ -27,7 +27,7 @@ final class OutageLog {
         if (nowNanos - sinceNanos < GRACE_NANOS || (refused ? loggedRefusal : logged)) return;
         logged = true;
         loggedRefusal = refused;
-        log.accept(Level.WARNING, "no updates from Attune (" + reason + "); keeping the current values and retrying");
+        log.accept(Level.WARNING, "no updates from Attune (" + reason + "); retrying");
     }
 
     void recordContact(String node, long nowNanos) {

@@ -29,9 +29,9 @@ final class OutageLogTest {
         }
         assertThat(lines)
                 .containsExactly(
-                        "WARNING no updates from Attune (reason 5); keeping the current values and retrying",
-                        "WARNING no updates from Attune (reason 30); keeping the current values and retrying",
+                        "WARNING no updates from Attune (reason 5); retrying",
+                        "WARNING no updates from Attune (reason 30); retrying",
                         "INFO updates from Attune resumed after 60 s (connected to n2)",
-                        "WARNING no updates from Attune (reason 75); keeping the current values and retrying");
+                        "WARNING no updates from Attune (reason 75); retrying");
     }
 }

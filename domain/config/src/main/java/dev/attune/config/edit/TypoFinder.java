@@ -1,11 +1,12 @@
 package dev.attune.config.edit;
 
+import dev.attune.config.format.Dotenv;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.TextPosition;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Finds YAML that is valid but probably not what its author meant. */
+/** Finds YAML and {@code .env} content that is valid but probably not what its author meant. */
 public final class TypoFinder {
     private static final int WARNINGS_MAX = 10;
     /** A key without a value, and below it a line such as {@code port:8080}. */
@@ -15,7 +16,14 @@ public final class TypoFinder {
     private TypoFinder() {}
 
     /** Returns a warning for each such line. No warning quotes a value. */
-    public static List<String> findWarnings(Format format, String text) {
+    public static List<String> findWarnings(String file, Format format, String text) {
+        if (format == Format.TEXT && Dotenv.isDotenv(file))
+            return Dotenv.findExpansion(text).stream()
+                    .mapToObj(
+                            line -> "line " + line
+                                    + " reaches the program unexpanded, like every line of a stored .env file."
+                                    + " To keep its variables and defaults, replace the file: attune file import ENV/APP/app.yaml .env")
+                    .toList();
         if (format != Format.YAML) return List.of();
         return MISSING_SPACE
                 .matcher(text)

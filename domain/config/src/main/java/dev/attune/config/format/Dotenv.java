@@ -1,8 +1,10 @@
 package dev.attune.config.format;
 
+import dev.attune.model.config.Placeholders;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /**
@@ -28,6 +30,7 @@ public final class Dotenv {
     private final String text;
     private final Purpose purpose;
     private int at;
+    private OptionalInt firstExpansion = OptionalInt.empty();
 
     private Dotenv(String text, Purpose purpose) {
         this.text = text.replace("\r\n", "\n").replace('\r', '\n');
@@ -47,6 +50,17 @@ public final class Dotenv {
     /** Works like {@link #parse}, but writes the values so that placeholders resolve as they would in a shell. */
     public static Map<String, String> parseForImport(String text) {
         return new Dotenv(text, Purpose.IMPORT).read();
+    }
+
+    /** Returns the line of the first variable whose value a shell would expand with {@code ${…}}. */
+    public static OptionalInt findExpansion(String text) {
+        var parser = new Dotenv(text, Purpose.IMPORT);
+        try {
+            parser.read();
+            return parser.firstExpansion;
+        } catch (InvalidDocumentException notImportable) {
+            return parser.firstExpansion;
+        }
     }
 
     /** Fails if a new content is a {@code .env} file that is invalid or ambiguous. Hidden secrets are taken to be valid. */
@@ -77,6 +91,10 @@ public final class Dotenv {
     }
 
     private String toPlaceholders(String value, int start) {
+        // With a '#', it is a reference to another file.
+        if (firstExpansion.isEmpty()
+                && Placeholders.in(value).stream().anyMatch(each -> !each.name().contains("#")))
+            firstExpansion = OptionalInt.of(TextPosition.of(text, start).line());
         if (OTHER_OPERATOR.matcher(value).find())
             throw invalid(
                     start, "a shell expansion that no placeholder can express (expected: ${NAME} or ${NAME:-default})");

@@ -67,7 +67,7 @@ public final class OfflineValidator {
         List<String> warnings = new ArrayList<>();
         try {
             Document document = parse(file);
-            warnings.addAll(TypoFinder.findWarnings(document.format(), document.text()));
+            warnings.addAll(TypoFinder.findWarnings(file.file(), document.format(), document.text()));
             Optional<AttuneException> broken = TemplateRenderer.findSyntaxError(file.file(), document.bytes());
             if (broken.isPresent()) throw broken.get();
             Optional<YamlTags.InvalidTag> tag = YamlTags.findInvalid(document);

@@ -2,6 +2,7 @@ package dev.attune.e2e.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.attune.cli.AttuneCli;
 import dev.attune.cli.output.Terminal;
 import dev.attune.client.AttuneClient;
@@ -174,6 +175,70 @@ final class FileWorkflowTest {
         assertThat(run("application variables prod/vars --file logback.xml --file .env.example")
                         .lines())
                 .containsExactly("export ROOT_LEVEL='INFO'", "export ROOT=''", "export SAMPLE='1'");
+    }
+
+    @Test
+    void placeholderWithoutAValue_keepsTheProgramFromStarting() {
+        String source = "NEED=${MUST:?set MUST}\nTEXT='${TEXT}'\nLEVEL=${UNSET_LEVEL:-info}\nOWN=${PATH}\n";
+        cli.ok(source, "file", "import", "prod/need/app.yaml", "-", "--format", "dotenv");
+        put("prod/need/secret.yaml", "pw: '{secret}a${b}'\n");
+
+        assertThat(refused("exec prod/need --once -- true")).contains("NEED in app.yaml", "MUST", "--optional");
+        assertThat(run("exec prod/need --once --optional -- true")).contains("NEED in app.yaml");
+        assertThat(run("application variables prod/need")).contains("NEED in app.yaml");
+
+        put("prod/need/more.yaml", "MUST: given\n");
+        assertThat(run("exec prod/need --once -- true")).doesNotContain("placeholder");
+        assertThat(run("application variables prod/need --reveal"))
+                .contains("NEED='given'", "TEXT='${TEXT}'", "LEVEL='info'", "PW='a${b}'");
+    }
+
+    @Test
+    void revokedToken_isNamedDespiteACache_andFailsTheAgent() throws Exception {
+        put("prod/cached/a.yaml", "v: 1\n");
+        var token = new ObjectMapper()
+                .readTree(cli.run("", "token", "create", "cached", "--role", "admin", "-o", "json")
+                        .out());
+        var user = new InProcessCli(home, cli.endpoints(), token.path("token").asText());
+        String agent = "agent prod/cached --once --dir " + home.resolve("cached");
+        String exec = "exec prod/cached --once --cache-dir " + home.resolve("cache") + " -- true";
+        user.ok("", agent.split(" "));
+        user.ok("", exec.split(" "));
+
+        run("token revoke " + token.path("id").asText());
+
+        ProcessResult refused = user.run("", agent.split(" "));
+        assertThat(refused.code()).as(refused.text()).isEqualTo(6);
+        assertThat(refused.err()).contains("token").doesNotContain("no node");
+        assertThat(home.resolve("cached/a.yaml")).hasContent("v: 1");
+        assertThat(user.ok("", (agent + " --optional").split(" ")))
+                .contains("token", "keeping the files")
+                .doesNotContain("no node");
+        assertThat(user.ok("", exec.split(" ")))
+                .contains("token", "offline cache")
+                .doesNotContain("no node");
+    }
+
+    @Test
+    void expansionInAStoredDotenvFile_getsAWarningThatNamesTheImport() {
+        for (String value : List.of("${LEVEL:-info}", "\"a ${B}\"", "${B:+c}"))
+            assertThat(put("prod/shell/.env", "\uFEFFA=1\r\nLEVEL=" + value + "\r\n"))
+                    .contains("warning: line 2", "attune file import");
+        assertThat(put("prod/shell/.env", "# ${A}\nB='${B}'\nC=\"\\${C}\"\nD=1 # ${D}\n"))
+                .doesNotContain("attune file import");
+        assertThat(put("prod/shell/run.sh", "A=${A:-1}\n")).doesNotContain("attune file import");
+    }
+
+    @Test
+    void filesThatSetTheSameKey_areNamedUnlessSelected() {
+        put("prod/twins/db-dev.yaml", "db: {url: dev, size: 1}\n");
+        put("prod/twins/db-prod.yaml", "db: {url: prod, size: 1, user: app}\n");
+
+        assertThat(run("exec prod/twins --once -- true"))
+                .contains("db-dev.yaml overrides db-prod.yaml for db.url;", "--file");
+        assertThat(run("application variables prod/twins --file db-prod.yaml --file db-dev.yaml"))
+                .contains("DB_URL='prod'")
+                .doesNotContain("overrides");
     }
 
     @Test

@@ -114,7 +114,7 @@ public final class PutCommand extends BaseCommand implements CreatesNames {
                         + release.body().info().release() + " at revision "
                         + release.body().info().revision());
         for (String warning : TypoFinder.findWarnings(
-                format == null ? Format.of(file.file()) : format, TextFile.shown(Bytes.wrap(text))))
+                file.file(), format == null ? Format.of(file.file()) : format, TextFile.shown(Bytes.wrap(text))))
             context.terminal().say("warning: " + warning);
         if (release.body().info().release() == 1 && argument.cluster == null) OverlayNote.print(context, file);
         PolicyPreview.print(context, file, text);

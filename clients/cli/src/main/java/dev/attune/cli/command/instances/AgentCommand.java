@@ -189,9 +189,10 @@ public final class AgentCommand extends BaseCommand {
     private int runOnce(AttuneClient client, ManagedDirectory managed) {
         FileAgent agent = createAgent(managed, HostIdentity.hostName());
         try (Config config = subscription.observe(client)) {
+            subscription.requireAcceptedToken(config);
             // The offline cache may hold a release that was rejected, while the directory has the last good one.
             if (config.source() == ConfigSource.SNAPSHOT && managed.isPopulated()) {
-                log("no node responds; keeping the files in " + directory);
+                log(SubscriptionOptions.describeOffline(config) + "; keeping the files in " + directory);
                 return 0;
             }
             if (config.snapshot().files().isEmpty()) {
@@ -287,7 +288,7 @@ public final class AgentCommand extends BaseCommand {
         if (config.source() != ConfigSource.SNAPSHOT) return;
         log(config.rejectedUpdate()
                 .map(update -> "using the last working files; the current ones are rejected: " + update.reason())
-                .orElse("no node responds; using the offline cache"));
+                .orElse(SubscriptionOptions.describeOffline(config) + "; using the offline cache"));
     }
 
     private void log(String message) {

@@ -141,7 +141,8 @@ public final class ExecCommand extends BaseCommand {
                 terminal.say(config.rejectedUpdate()
                         .map(update -> "attune: running the last working configuration; the current one is rejected: "
                                 + update.reason())
-                        .orElse("attune: no node answers; starting with the offline cache"));
+                        .orElse("attune: " + SubscriptionOptions.describeOffline(config)
+                                + "; starting with the offline cache"));
             int exitCode = awaitExit(agent, config);
             // A program that succeeds may have started a daemon on purpose.
             if (exitCode == 0) program.release();

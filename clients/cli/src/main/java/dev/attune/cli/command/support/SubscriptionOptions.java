@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -157,6 +158,23 @@ public final class SubscriptionOptions {
     public String describeMissing(String reason) {
         return "No configuration for " + environment + "/" + application + ": " + reason
                 + " (to go on without it, add --optional)";
+    }
+
+    /** Returns why a subscription has started with the offline cache. */
+    public static String describeOffline(Config config) {
+        return config.failure()
+                .map(failure -> (isTokenRefused(failure) ? "the token is refused: " : "") + failure.getMessage())
+                .orElse("no node responds");
+    }
+
+    /** Fails if a node has refused the token, unless the configuration is optional. */
+    public void requireAcceptedToken(Config config) {
+        Optional<AttuneException> refusal = config.failure().filter(SubscriptionOptions::isTokenRefused);
+        if (refusal.isPresent() && !optional) throw refusal.get();
+    }
+
+    private static boolean isTokenRefused(AttuneException failure) {
+        return failure.code() == ErrorCode.UNAUTHENTICATED || failure.code() == ErrorCode.PERMISSION_DENIED;
     }
 
     /** Returns the identity of this instance. Call {@link #client} first, which determines the default address. */

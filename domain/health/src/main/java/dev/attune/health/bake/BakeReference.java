@@ -83,10 +83,12 @@ public final class BakeReference {
         double usualShare = usual.total().all() == 0
                 ? 1
                 : usual.limitTo(known).total().all() / usual.total().all();
-        // The reference is from before the first of the recent writes.
-        List<Period> sinceBefore = log.readSince(writeStep - TrafficLog.MINUTE_STEPS);
-        if (sinceBefore.size() > log.step() - writeStep)
-            known.addAll(sinceBefore.getFirst().instances().names());
+        // The reference is from before the first of the recent writes. An instance need not report in every step.
+        int stepsPerReport = reference.stepsPerReport();
+        List<Period> sinceBefore = log.readSince(writeStep - TrafficLog.MINUTE_STEPS - stepsPerReport + 1);
+        sinceBefore.stream()
+                .limit(Math.clamp(sinceBefore.size() - (log.step() - writeStep), 0, stepsPerReport))
+                .forEach(each -> known.addAll(each.instances().names()));
         return 2 * newest.limitTo(known).total().all()
                         <= usualShare * newest.total().all()
                 && newest.total().all() > 0;

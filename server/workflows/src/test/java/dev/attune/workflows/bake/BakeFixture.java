@@ -116,6 +116,7 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
 
     Optional<String> gap = Optional.empty();
     String instancePrefix = "i";
+    int reportSeconds = 10;
     Optional<String> deployment = Optional.empty();
 
     private Instant now = Instant.parse("2030-01-01T00:00:00Z");
@@ -237,7 +238,7 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
             trail.seal();
             runner.runRound();
             collectEvents();
-            if (now.getEpochSecond() % 10 == 5) reporting.forEach(this::report);
+            if (now.getEpochSecond() % reportSeconds == 5) reporting.forEach(this::report);
             now = now.plusSeconds(5);
         }
     }

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -239,16 +240,23 @@ final class BakeRunnerTest {
                 .endsWith(": attune rollback prod --write " + second);
     }
 
-    @Test
-    void replacementAfterAnEarlierWrite_doesNotPreventTheUndo() {
+    @ParameterizedTest
+    @CsvSource({"10,200,true", "15,200,true", "15,210,true", "15,220,true", "15,30,false", "30,200,true", "30,30,false"
+    })
+    void replacementAfterAnEarlierWrite_preventsTheUndoOnlyIfItIsRecent(
+            int reportSeconds, int ageSeconds, boolean isUndone) {
+        leader.reportSeconds = reportSeconds;
         leader.protect();
+        leader.pass(1_800);
         leader.set(BO, "other", "2");
         leader.instancePrefix = "new";
-        leader.pass(200);
+        leader.pass(ageSeconds);
         long harmful = leader.set(ADA, "status", "500");
-        leader.pass(90);
+        leader.pass(9 * reportSeconds);
 
-        assertThat(leader.readWrite(harmful).undone()).isNotNull();
+        assertThat(leader.readWrite(harmful).undone() != null).isEqualTo(isUndone);
+        if (!isUndone)
+            assertThat(leader.listProblems()).singleElement().asString().contains("instances were also replaced");
     }
 
     static Stream<Arguments> automaticUndo_staysWithinItsLimits() {

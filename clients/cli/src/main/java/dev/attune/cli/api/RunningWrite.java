@@ -8,8 +8,10 @@ import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.cli.output.SafeText;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -22,6 +24,7 @@ final class RunningWrite {
     private final ApiClient client;
     private final ApiPath path;
     private final Consumer<String> messages;
+    private final Set<String> shownGaps = new HashSet<>();
     private long stageNanos;
     private long reminders;
     private long shownStep;
@@ -158,6 +161,7 @@ final class RunningWrite {
                     + listCanaries() + " for about " + planned + " s");
             if (isFirst) messages.accept(ProtectedWrites.UNTESTED_KEYS);
         }
+        showGaps(rollout);
         long due = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - stageNanos) / REMINDER_SECONDS;
         if (due == reminders) return;
         reminders = due;
@@ -165,6 +169,26 @@ final class RunningWrite {
         if (left > 0) messages.accept("about " + left + " s left");
         else if (left < 0 && planned + left > 0)
             messages.accept("no verdict yet; at most " + (planned + left) + " s left");
+    }
+
+    /** Warns once of each application whose metrics cannot be read from Prometheus, while the writer can still stop the write. */
+    private void showGaps(RolloutResponse rollout) {
+        RolloutInfo info = rollout.info();
+        // After a failed test, only evidence releases the write.
+        String advice = info.progress().stage() > 1
+                ? ""
+                : ". The write may be released unchecked. To stop it, run: attune rollout abort "
+                        + client.nameRollout(info.environment(), info.number());
+        for (var stage : ApiValues.orEmpty(rollout.judged())) {
+            if (stage.step() != info.progress().step()) continue;
+            for (var each : stage.applications())
+                if (each.guards().isEmpty()
+                        && each.reason().contains("Prometheus")
+                        && shownGaps.add(each.application()))
+                    messages.accept(SafeText.line("warning: the canary cannot judge " + each.application()
+                                    + " at present: " + each.reason())
+                            + advice);
+        }
     }
 
     private void showWithdrawal(RolloutInfo.Progress progress) {

@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -119,10 +121,45 @@ final class ApiClientTest {
         assertThat(RunningWrite.await(client(20), "prod/1", message -> {})).isEqualTo("applied on 3 of 4 instances");
     }
 
+    @Test
+    void metricsThatCannotBeRead_areNamedOnce_whileTheWriteIsTested() {
+        String rollout = """
+                {"number": 1, "environment": "prod", "phase": "%s", "step": 3, "stage": 1, "paused": false,
+                 "ended": %s, "reason": "", "author": "ann", "message": "", "targets": 4, "created": "", "moved": "",
+                 "strategy": "progressive", "onInconclusive": "proceed", "stages": [{"seconds": 90, "judged": true}],
+                 "files": [], "states": {"APPLIED": 2},
+                 "judged": [{"step": 3, "stage": 1, "judgement": "UNDECIDED", "reason": "", "at": "", "changed": "",
+                   "applications": [
+                     {"application": "cart", "verdict": "INCONCLUSIVE", "reason": "too early", "canaries": [], "baseline": [],
+                      "guards": []},
+                     {"application": "shop", "verdict": "INCONCLUSIVE", "reason": "Prometheus is unreachable",
+                      "canaries": [], "baseline": [], "guards": []}]}]}
+                """;
+        AtomicInteger polls = new AtomicInteger();
+        serveJson(
+                "/api/v1/envs/prod/rollouts/1",
+                () -> polls.incrementAndGet() < 3
+                        ? rollout.formatted("STAGE", false)
+                        : rollout.formatted("COMMITTED", true));
+        serveJson("/api/v1/envs/prod/rollouts/1/instances", "{\"count\": 0, \"instances\": [], \"revision\": 1}");
+        List<String> messages = new CopyOnWriteArrayList<>();
+
+        RunningWrite.await(client(20), "prod/1", messages::add);
+
+        assertThat(messages)
+                .filteredOn(each -> each.startsWith("warning: "))
+                .containsExactly("warning: the canary cannot judge shop at present: Prometheus is unreachable."
+                        + " The write may be released unchecked. To stop it, run: attune rollout abort prod 1");
+    }
+
     private void serveJson(String path, String json) {
+        serveJson(path, () -> json);
+    }
+
+    private void serveJson(String path, Supplier<String> json) {
         server.createContext(path, exchange -> {
             exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write(json.getBytes(StandardCharsets.UTF_8));
+            exchange.getResponseBody().write(json.get().getBytes(StandardCharsets.UTF_8));
             exchange.close();
         });
     }

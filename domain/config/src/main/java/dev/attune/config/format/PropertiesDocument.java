@@ -41,6 +41,10 @@ final class PropertiesDocument {
 
     private static void load(String text, int from, int to, FlatKeys keys) {
         String section = text.substring(from, to);
+        if (section.indexOf('\\') < 0) {
+            loadWithoutEscapes(section, keys);
+            return;
+        }
         try {
             new Ordered(keys).load(new StringReader(section));
         } catch (IOException e) {
@@ -51,6 +55,28 @@ final class PropertiesDocument {
             throw TextPosition.of(text, from + firstBadEscape(section))
                     .invalid("\\u must be followed by four hexadecimal digits");
         }
+    }
+
+    /** Most files have no backslash, and the JDK's reader allocates 18 KB of buffers for each. */
+    private static void loadWithoutEscapes(String text, FlatKeys keys) {
+        for (int line = 0, end; line < text.length(); line = end + 1) {
+            end = line;
+            while (end < text.length() && text.charAt(end) != '\n' && text.charAt(end) != '\r') end++;
+            int key = skipBlanks(text, line, end);
+            if (key == end || text.charAt(key) == '#' || text.charAt(key) == '!') continue;
+            int keyEnd = key;
+            while (keyEnd < end && "=: \t\f".indexOf(text.charAt(keyEnd)) < 0) keyEnd++;
+            int value = skipBlanks(text, keyEnd, end);
+            if (value < end && (text.charAt(value) == '=' || text.charAt(value) == ':'))
+                value = skipBlanks(text, value + 1, end);
+            keys.put(text.substring(key, keyEnd), text.substring(value, end), NOWHERE);
+        }
+    }
+
+    private static int skipBlanks(String text, int from, int end) {
+        int at = from;
+        while (at < end && " \t\f".indexOf(text.charAt(at)) >= 0) at++;
+        return at;
     }
 
     /** Returns the start and end offsets of the documents that have keys. */

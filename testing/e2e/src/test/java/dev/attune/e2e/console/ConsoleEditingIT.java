@@ -586,7 +586,7 @@ class ConsoleEditingIT extends ConsoleFixture {
             browser.sees("that do not exist Flag Application Last used expres shop");
             browser.sees("users had failures");
             browser.clickInRow("express", "Results");
-            browser.sees("on 100 100 50 (50.0%) 5.0 ms Worse");
+            browser.sees("on 100 50 100 50 (50.0%) 5.0 ms Worse");
             browser.click("Close");
             browser.clickInRow("express", "Targeting");
             browser.click("Cancel");

@@ -33,10 +33,10 @@ record AddressSearch(
                 .thenCompose(each -> extend(each, _ -> targets.get().thenApply(all -> joinByInstance(all, POD_IP))));
     }
 
-    private interface Info extends Function<ScrapedProcess, Map<String, String>> {}
+    private interface InfoMetric extends Function<ScrapedProcess, Map<String, String>> {}
 
     private static <T> CompletableFuture<Map<ScrapedProcess, T>> extend(
-            Map<ScrapedProcess, T> processes, Function<List<ScrapedProcess>, CompletableFuture<Info>> source) {
+            Map<ScrapedProcess, T> processes, Function<List<ScrapedProcess>, CompletableFuture<InfoMetric>> source) {
         List<ScrapedProcess> lacking =
                 processes.keySet().stream().filter(each -> !each.hasAddress()).toList();
         if (lacking.isEmpty()) return CompletableFuture.completedFuture(processes);
@@ -48,26 +48,27 @@ record AddressSearch(
         });
     }
 
-    private CompletableFuture<Info> readResources(List<ScrapedProcess> processes) {
+    private CompletableFuture<InfoMetric> readResources(List<ScrapedProcess> processes) {
         Stream<String> instances = processes.stream().map(each -> each.labels().getOrDefault("instance", ""));
         return select.apply(WorkQueries.readInfo("target_info", "instance", instances))
                 .thenApply(series -> joinByInstance(series, INFO_LABELS));
     }
 
-    private static Info joinByInstance(List<RawSeries> series, List<String> wanted) {
+    private static InfoMetric joinByInstance(List<RawSeries> series, List<String> wanted) {
         Map<List<String>, List<RawSeries>> byInstance =
                 series.stream().collect(Collectors.groupingBy(each -> identify(each.labels())));
         return process -> agree(byInstance.getOrDefault(identify(process.labels()), List.of()), wanted);
     }
 
     private static List<String> identify(Map<String, String> labels) {
+        Map<String, String> own = ScrapedProcess.of(labels).labels();
         return Stream.of("job", "instance", "exported_job", "exported_instance", "namespace")
-                .map(ScrapedProcess.of(labels).labels()::get)
+                .map(own::get)
                 .map(String::valueOf)
                 .toList();
     }
 
-    private CompletableFuture<Info> readPods(List<ScrapedProcess> processes) {
+    private CompletableFuture<InfoMetric> readPods(List<ScrapedProcess> processes) {
         Stream<String> names = processes.stream().flatMap(each -> each.listNames().stream());
         return select.apply(WorkQueries.readInfo("kube_pod_info", "pod", names)).thenApply(series -> {
             Map<String, List<RawSeries>> byPod = series.stream()

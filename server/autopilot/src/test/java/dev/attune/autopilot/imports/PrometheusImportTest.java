@@ -17,6 +17,7 @@ import dev.attune.health.work.WorkKind;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -99,7 +100,7 @@ final class PrometheusImportTest {
                     return bake.takeVerdicts();
                 }));
             }
-            BakeVerdict verdict = Iterables.getOnlyElement(verdicts.values());
+            BakeVerdict verdict = Objects.requireNonNull(Iterables.getOnlyElement(verdicts.values()));
             if (setup != ScrapeSetup.RPC_STATUS)
                 assertThat(bake.chooseUndo().write().isPresent())
                         .isEqualTo(verdict.result() == BakeVerdict.Result.WORSE);

@@ -1,6 +1,5 @@
 package dev.attune.facades.spring;
 
-import dev.attune.config.record.JsonFactories;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.BigIntegerNode;
@@ -10,6 +9,7 @@ import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.WrittenNode.Kind;
+import dev.attune.config.record.JsonFactories;
 import dev.attune.config.resolve.ExpansionLimit;
 import dev.attune.http.Json;
 import dev.attune.model.config.MergedKeys;
@@ -29,7 +29,8 @@ import org.yaml.snakeyaml.Yaml;
 
 /** Merges an application's property sources, by precedence, into one file. */
 final class MergedText {
-    private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactories.builder().build());
+    private static final ObjectMapper MAPPER =
+            new ObjectMapper(JsonFactories.builder().build());
     private static final Pattern BOOLEAN = Pattern.compile("(?i)true|false");
     private static final Pattern WHOLE = Pattern.compile("-?[0-9]+");
     private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9]{1,100}(\\.[0-9]{1,100})?([eE][-+]?[0-9]{1,3})?");

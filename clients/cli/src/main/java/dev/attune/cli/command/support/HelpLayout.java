@@ -28,7 +28,9 @@ public final class HelpLayout {
     private static final List<Task> TASKS = List.of(
             new Task("Everyday commands", List.of("set", "apply", "history", "rollback")),
             new Task("Files", List.of("list", "get", "put", "edit", "unset", "diff", "file")),
-            new Task("Releases", List.of("release", "rollout", "restart", "canary", "flag", "change", "promote", "repeat")),
+            new Task(
+                    "Releases",
+                    List.of("release", "rollout", "restart", "canary", "flag", "change", "promote", "repeat")),
             new Task("Applications", List.of("instances", "exec", "agent", "metrics", "tune", "application")),
             new Task(
                     "Administration",

@@ -304,6 +304,8 @@
             <excludedGroups>${attune.test.excludedGroups}</excludedGroups>
             <systemPropertyVariables>
               <attune.full>${attune.full}</attune.full>
+              <!-- For compiling the manual's examples. The starter's tests run without it. -->
+              <attune.openfeature.jar>${settings.localRepository}/dev/openfeature/sdk/${openfeature.version}/sdk-${openfeature.version}.jar</attune.openfeature.jar>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
               <junit.jupiter.extensions.autodetection.include>dev.attune.*</junit.jupiter.extensions.autodetection.include>
             </systemPropertyVariables>

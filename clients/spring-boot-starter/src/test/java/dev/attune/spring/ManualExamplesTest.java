@@ -2,6 +2,7 @@ package dev.attune.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;
@@ -132,9 +133,13 @@ class ManualExamplesTest {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter said = new StringWriter();
 
-        boolean compiled = compiler.getTask(
-                        said, null, null, List.of("-proc:none", "-nowarn", "-d", classes.toString()), null, examples)
-                .call();
+        String classPath = System.getProperty("java.class.path")
+                + File.pathSeparator
+                + System.getProperty("attune.openfeature.jar");
+        List<String> options = List.of("-proc:none", "-nowarn", "-cp", classPath, "-d", classes.toString());
+
+        boolean compiled =
+                compiler.getTask(said, null, null, options, null, examples).call();
 
         assertThat(examples).hasSizeGreaterThan(5);
         assertThat(compiled).as(said.toString()).isTrue();

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A data directory of each format, as its first version wrote it: see docs/operate/data-directory.md. */
+/** A data directory of each format, as its first version wrote it: see docs/operate/upgrades.md. */
 @Tag("full")
 final class StoredFormatsTest {
     @TempDir

@@ -70,7 +70,7 @@ class EveryDoorTest {
         Files.writeString(source.resolve("app.yaml"), "pool: 500\ntext: a\n");
         Files.copy(source.resolve("app.yaml"), directory.resolve("new.yaml"));
         Files.writeString(directory.resolve("pinned.yaml"), "pool: 200.0\ntext: a\n");
-        Matcher row = ROW.matcher(Files.readString(Page.root().resolve("docs/use/protection.md")));
+        Matcher row = ROW.matcher(Files.readString(Page.root().resolve("docs/reference/rollouts.md")));
         while (row.find())
             table.put(
                     row.group(1),

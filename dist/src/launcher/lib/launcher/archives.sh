@@ -1,4 +1,5 @@
 # Class-data archives, which halve the start time. Everything also works without them.
+# Archiving the JDK's classes too saves little, and doubles the time to make an archive. A server with only the C1 compiler is slow under load.
 
 # An archive fits one build, one JDK and one location.
 if [ "${BASH_SOURCE[1]}" != "$0" ]; then

@@ -19,6 +19,9 @@ import java.util.function.Predicate;
 /**
  * Compares the users of one variant with those of the others. Users were assigned at random, and their requests were not, so each user counts once.
  * The harm must be large for the typical user, and the {@link Comparison} must find that too many users have it for chance.
+ *
+ * <p>Each instance reports the users with the lowest hashes. All instances thus choose the same ones, and their reports add up to a
+ * random sample. A series for each user would have no limit.
  */
 final class VariantJudge {
     private static final int USERS_MIN = 20;

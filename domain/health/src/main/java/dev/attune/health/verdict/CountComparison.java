@@ -12,6 +12,10 @@ import java.util.List;
  *
  * <p>An incident of the baseline would hide the release's own events, so its period is left out of both groups. A short burst on
  * the canaries is a single piece of evidence, however many events it has, and delays a pass until it has not recurred.
+ *
+ * <p>Passing looks only at the measured counts, so a noisy past can delay a stop but cannot cause a pass. Passing whatever is not proven
+ * worse would let many harmful releases through. An incident that still goes on at the release stays the reference, so that a repair
+ * passes.
  */
 public final class CountComparison {
     /** An incident that lasts longer is an outage. */

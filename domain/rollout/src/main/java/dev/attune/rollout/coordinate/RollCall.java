@@ -28,6 +28,9 @@ import java.util.function.LongSupplier;
  * that does not respond counts against the release.
  *
  * <p>The leader keeps one for each rollout, and stores nothing but those results. Times are on a {@link RunningClock}. Not thread-safe.
+ *
+ * <p>The probe is the ABORT of a write that does not exist, to which every client responds on its listener thread. Heartbeats would miss
+ * a hung listener, and a vote would run the validators on a value that may hang them.
  */
 public final class RollCall {
     // Longer than the pause of a process that recovers.

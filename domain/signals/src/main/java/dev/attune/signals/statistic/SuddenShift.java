@@ -18,6 +18,9 @@ package dev.attune.signals.statistic;
  *
  * <p>The test cannot show that a change is harmless, because it underestimates a gradual shift. Most points after the
  * change must also show the shift, so the first one alone proves nothing.
+ *
+ * <p>Either this test or the comparison of means fails a release, so each gets half of the significance level. An instance's first minute
+ * is ignored, because a JVM's warm-up looks like a regression.
  */
 public final class SuddenShift {
     private SuddenShift() {}

@@ -7,6 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The model of a goal policy during one tick. It learns the noise from ordinary operation, and the response of the metric and of
  * the completed work from each move. It also compares the results of two values. Updates the state; not thread-safe.
+ *
+ * <p>The model is two elasticities, because these survive a change of load. A gain that is measured once goes stale, and a queueing model
+ * cannot be fitted from the two or three sizes that a service has seen. Each move is weighted by its predicted effect relative to the
+ * noise, and changes the estimate by at most a factor of four, because the load may have changed too.
  */
 final class GoalModel {
     /** First estimates without a gain. The metric of a capacity flattens out, so it starts with larger steps. */

@@ -26,6 +26,8 @@ import java.util.function.Supplier;
 /**
  * Tracks leases on any node. The leader's clock serves requests after a quorum has confirmed its leadership, and
  * expires leases through the log.
+ *
+ * <p>Without that confirmation, a former leader could acknowledge a renewal of which the new one knows nothing.
  */
 public final class NodeLeases implements LeaseTracker {
     private static final long TICK_MILLIS = 100;

@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * The stored fact that a write of one file was stopped, and that its source may still have it. It names releases and holds nothing of their
  * contents, so purging a release leaves nothing to guess. Each has its own key, so that concurrent stops lose none.
  *
+ * <p>Digests of the edit's words would survive pruning, but a purged password could be guessed from them.
+ *
  * @param before the release without the edit; 0 if the file was absent
  * @param after the release with the edit; 0 for a deletion
  * @param origin who or what stopped it and why, as part of a sentence

@@ -33,7 +33,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Votes and clients on three nodes that know too little of each other. Each instance rejects the key {@code bad}. */
+/**
+ * Votes and clients on three nodes that know too little of each other. Each instance rejects the key {@code bad}.
+ *
+ * <p>For a longer test, pass {@code -Dattune.starts=1000 -Dattune.elections=50 -Dattune.instances=37}.
+ */
 @Timeout(3_600)
 final class PartitionIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -22,7 +22,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs sequences of commands on the product and on the {@link ReferenceModel}. docs/internals/reliability.md lists the options. */
+/**
+ * Runs sequences of commands on the product and on the {@link ReferenceModel}.
+ *
+ * <p>{@code attune.model.steps} sets the length, and {@code attune.seed} the first seed, each of which makes up to 100 steps. {@code
+ * attune.model.kinds} is a regular expression that selects {@link StepKind}s, and {@code attune.model.differences} the number of
+ * differences after which it stops. {@code attune.model.script} runs one script instead of those in {@code sequences.txt}. This one shows
+ * the known gap in which a rollback restores a tuned value: {@code 1 set pool=2; 2 canary-set shop-beta pool=1; 3 rollback shop @1; 4
+ * overload; 5 recover; 6 canary-release shop-beta; 7 rollback shop @5}.
+ *
+ * <p>It accepts four differences, and prints how often they occurred. A rollback may be refused if it changes no value, or undoes a
+ * rollout whose keys another rollout holds. The REST rollback of a request that only stopped a rollout may succeed without an effect. An
+ * apply may stop at a value of an emergency although somebody has changed the key and set that value again. An undo may leave any order
+ * if keys have moved since the write began.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
 class KeyModelTest {

@@ -12,7 +12,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs random {@link ProtectedSequence}s. docs/internals/reliability.md lists the options. */
+/**
+ * Runs random {@link ProtectedSequence}s.
+ *
+ * <p>{@code attune.model.sequences} sets their number.
+ */
 @Tag("full")
 class ProtectionModelTest {
     @Test

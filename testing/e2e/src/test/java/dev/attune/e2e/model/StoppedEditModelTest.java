@@ -10,7 +10,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs random {@link GatewayIncident}s. docs/internals/reliability.md lists the options. */
+/**
+ * Runs random {@link GatewayIncident}s.
+ *
+ * <p>{@code attune.model.incidents} sets their number.
+ */
 @Tag("full")
 class StoppedEditModelTest {
     @Test

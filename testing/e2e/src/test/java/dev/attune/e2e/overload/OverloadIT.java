@@ -37,6 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Overloads a cluster with the default heap and then with 128 MiB. No node may exit, and no acknowledged write may be lost. It runs
  * a short slice unless the property {@code attune.overload} is {@code full}.
+ *
+ * <p>{@code attune.overload.seconds}, {@code .clients}, {@code .values} and {@code .seed} change the load, and {@code attune.engine} the
+ * engine.
  */
 @Tag("exclusive")
 @OnlyInLongRun

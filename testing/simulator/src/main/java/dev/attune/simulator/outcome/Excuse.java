@@ -1,6 +1,13 @@
 package dev.attune.simulator.outcome;
 
-/** The exceptions to the checker's rules. Each follows from the failure model in the guarantees, or from what a history cannot show. */
+/**
+ * The exceptions to the checker's rules. Each follows from the failure model in the guarantees, or from what a history cannot show.
+ *
+ * <p>A fault excuses only the writes that it overlaps, and none excuses counting an instance that failed. A frozen instance is
+ * unreachable for 15 more seconds, a late vote takes over a second, and a fault of a real node lasts 20 more seconds. Even so, a write
+ * must wait about five seconds for an application that is reconnecting. Except in a rollout, its response must admit a vote that a node's
+ * fault has lost.
+ */
 public enum Excuse {
     UNREACHABLE("a write missed an instance that crashed, froze or was disconnected"),
     STARTED_OR_STOPPED("a write missed an instance that started or stopped meanwhile"),

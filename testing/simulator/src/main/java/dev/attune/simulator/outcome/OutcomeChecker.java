@@ -10,7 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Checks that what Attune said of each write is what the instances ran (guarantee R13). */
+/**
+ * Checks that what Attune said of each write is what the instances ran (guarantee R13).
+ *
+ * <p>A released value was rejected by no instance and failed on none; starting with it does not count as applying it. A refused or undone
+ * value was rejected by an instance, failed on one or ended one. No instance ran the value of a write that was turned away as busy. No
+ * protected write pauses, and no two are on the canaries of one application at once.
+ *
+ * <p>The history agrees with the response, and a canary rule's value reaches nobody else. In the end, no file is locked, and each
+ * instance runs the current values or is rightly shown as broken. {@link Excuse} has the exceptions.
+ */
 public final class OutcomeChecker {
     private OutcomeChecker() {}
 

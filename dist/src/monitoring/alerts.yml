@@ -164,14 +164,14 @@ groups:
         for: 0s
         labels: {severity: info}
         annotations:
-          summary: "A rollout was rolled back."
+          summary: "A rollout was stopped or undone."
           description: "attune rollout list shows which."
       - alert: AttuneTuningReverted
         expr: sum by (job, environment, application, policy) (increase(attune_tuning_policy_reverts_total[10m])) > 0
         for: 0s
         labels: {severity: info}
         annotations:
-          summary: "A change of policy {{ $labels.environment }}/{{ $labels.application }}/{{ $labels.policy }} was rolled back."
+          summary: "A change of policy {{ $labels.environment }}/{{ $labels.application }}/{{ $labels.policy }} was undone."
           description: "attune tune explain {{ $labels.environment }}/{{ $labels.application }}/{{ $labels.policy }} says why."
       - alert: AttuneTuningTripped
         expr: max by (job, environment, application, policy) (attune_tuning_policy_tripped) > 0

@@ -1515,7 +1515,7 @@ export interface components {
              * @description The number of further files.
              */
             moreFiles?: number;
-            /** @description Present if the write was released, and a rollback has undone it since. */
+            /** @description Present if the write was released, and has been undone since. */
             undone?: components["schemas"]["HistoryPageUndo"];
             /** @description The results of its bake time, for the first 200 applications that use it and report metrics or logs, the worse ones first. Absent for none. */
             bake?: components["schemas"]["BakeInfo"][];
@@ -1539,6 +1539,8 @@ export interface components {
             since?: string;
             /** @description released, refused, rolled-back or in-progress; for a restart, completed, failed or in-progress */
             outcome: string;
+            /** @description True if a test or a person has ended it before it reached all instances; otherwise absent. */
+            stopped?: boolean;
             /** @description When its rollout ended. */
             ended?: string;
             reason?: string;
@@ -2476,6 +2478,8 @@ export interface components {
             emergency?: boolean;
             /** @description For the outcome aborted: refused or rolled-back, as in the history. Absent if unknown. */
             result?: string;
+            /** @description True if a test or a person has ended it before it reached all instances; otherwise absent. */
+            stopped?: boolean;
             /**
              * Format: int64
              * @description For a copy of a canary rule's or a rollout's version: the release that was merged into it.
@@ -2575,10 +2579,12 @@ export interface components {
             ended: boolean;
             /** @description For people. Its wording can change. */
             reason: string;
-            /** @description Why it is at this step: test-failed, canary-idle, untested, not-judged, paused-by-command, crash-loop or gave-way. Absent for any other reason. */
+            /** @description Why it is at this step: test-failed, canary-idle, untested, not-judged, paused-by-command, stopped-by-command, crash-loop or gave-way. Absent for any other reason. */
             cause?: string;
             /** @description True while no instance has the value, between two tests; otherwise absent. */
             withdrawn?: boolean;
+            /** @description True if a test or a person has ended it before it reached all instances; otherwise absent. */
+            stopped?: boolean;
             strategy: string;
             /** Format: double */
             quorumPercent?: number;
@@ -2697,10 +2703,12 @@ export interface components {
             ended: boolean;
             /** @description For people. Its wording can change. */
             reason: string;
-            /** @description Why it is at this step: test-failed, canary-idle, untested, not-judged, paused-by-command, crash-loop or gave-way. Absent for any other reason. */
+            /** @description Why it is at this step: test-failed, canary-idle, untested, not-judged, paused-by-command, stopped-by-command, crash-loop or gave-way. Absent for any other reason. */
             cause?: string;
             /** @description True while no instance has the value, between two tests; otherwise absent. */
             withdrawn?: boolean;
+            /** @description True if a test or a person has ended it before it reached all instances; otherwise absent. */
+            stopped?: boolean;
             strategy: string;
             /** Format: double */
             quorumPercent?: number;

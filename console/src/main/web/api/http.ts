@@ -281,8 +281,14 @@ async function awaitOutcome(address: string, submission: Submission): Promise<vo
       writeWarnings.set([...writeWarnings.value, rollout.reason]);
     return;
   }
-  const outcome = rollout.phase === "ABORTED" ? "Nothing was published" : "The release was rolled back";
-  throw new Problem(412, "FAILED_PRECONDITION", `${outcome}: ${rollout.reason}`);
+  throw new Problem(412, "FAILED_PRECONDITION", describeFailure(rollout));
+}
+
+/** Returns the message that a node gives the writer of this failed rollout. */
+function describeFailure({ phase, stopped, reason }: Rollout): string {
+  if (!stopped) return `${phase === "ABORTED" ? "Nothing was published" : "The write was undone"}: ${reason}`;
+  const start = /^(?:(?:in its second test too, )?it was )?stopped (?=on |by )/;
+  return start.test(reason) ? reason.replace(start, "Stopped ") : `The write was stopped: ${reason}`;
 }
 
 /** @param lost the code of a lost connection */

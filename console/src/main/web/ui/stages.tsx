@@ -154,7 +154,7 @@ function planSteps(rollout: Rollout): PlannedStep[] {
 function findCurrentStep(rollout: Rollout, steps: number): number {
   const { strategy, phase, stage } = rollout;
   if (phase === "COMMITTED") return steps;
-  const hasSwitched = phase === "DO_COMMIT" || (phase.startsWith("ROLL") && strategy !== "progressive");
+  const hasSwitched = phase === "DO_COMMIT" || (phase.startsWith("ROLL") && stage === 0);
   if (hasSwitched) return steps - 1;
   if (strategy === "atomic") return isStopped(rollout) ? 0 : ATOMIC_PHASES.findIndex((each) => each === phase);
   return phase === "STAGE" || phase.startsWith("ROLL") ? stage - 1 : -1;

@@ -7,15 +7,15 @@ import dev.attune.model.ErrorCode;
 /** The exit codes of the command. The numbers are part of its interface and never change their meaning. */
 public enum ExitCode {
     OK(0, "success"),
-    FAILED(1, "a write was refused or rolled back, or any other failure"),
+    FAILED(1, "a write was refused, stopped or undone, or any other failure"),
     USAGE(2, "invalid arguments or input"),
     NOT_FOUND(3, "no such file, key, release or member"),
     CONFLICT(4, "the target was modified concurrently, or already exists"),
     UNAVAILABLE(5, "no node responded, or the cluster has no majority; nothing was changed"),
     DENIED(6, "the token is missing or invalid, or lacks a permission"),
     UNKNOWN_OUTCOME(7, "the change may or may not have been applied; check before you retry"),
-    ABORTED(8, "the rollout was refused; no instance used its releases"),
-    ROLLED_BACK(9, "the rollout was rolled back; the previous releases are active"),
+    ABORTED(8, "the rollout was refused or stopped before any instance used it"),
+    ROLLED_BACK(9, "the rollout was stopped or undone; the previous releases are active"),
     DRIFT(ApplyCommand.DRIFT, "the environment differs from its source, or a change is waiting"),
     WORSE(HistoryCommand.WORSE, "an application is worse since the write"),
     NOT_JUDGED(HistoryCommand.NOT_JUDGED, "the bake time could not judge the write"),

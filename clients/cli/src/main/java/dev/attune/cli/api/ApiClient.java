@@ -245,7 +245,7 @@ public final class ApiClient {
             RolloutInfo.Progress now =
                     get(path, RolloutResponse.class).body().info().progress();
             if (now.phase().matches("ABORT.*|ROLL.*_BACK"))
-                throw new CancellationException("The write was stopped: " + now.reason());
+                throw new CancellationException(RunningWrite.describeFailure(now));
             if (e instanceof AttuneException refusal && refusal.code() == ErrorCode.FAILED_PRECONDITION)
                 throw Cancellation.describeAsTooLate(info.environment(), Objects.requireNonNull(rollout.write()));
             throw new CancellationException("Could not cancel: " + e.getMessage() + "\n" + watch);

@@ -46,7 +46,7 @@ public final class Cancellation {
     }
 
     static CancellationException describeAsTooLate(String environment, long write) {
-        return new CancellationException("It is too late to cancel. To take the write back, run: attune rollback "
+        return new CancellationException("It is too late to cancel. To undo the write, run: attune rollback "
                 + environment + " --write " + write);
     }
 }

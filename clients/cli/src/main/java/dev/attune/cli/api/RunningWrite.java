@@ -8,6 +8,7 @@ import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.cli.output.SafeText;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.rollout.FailureMessages;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +38,7 @@ final class RunningWrite {
     }
 
     /**
-     * Waits for the end of the rollout, and returns how many of the remaining instances applied it. Fails if it was aborted or rolled back.
+     * Waits for the end of the rollout, and returns how many of the remaining instances applied it. Fails if it was not released.
      *
      * @param address the value of the header {@code Attune-Rollout}
      */
@@ -60,11 +61,8 @@ final class RunningWrite {
             removeHook(onInterrupt);
         }
         RolloutInfo.Progress progress = rollout.info().progress();
-        if (!progress.phase().equals("COMMITTED")) {
-            String outcome =
-                    progress.phase().equals("ABORTED") ? "Nothing was published: " : "The release was rolled back: ";
-            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, outcome + progress.reason());
-        }
+        if (!progress.phase().equals("COMMITTED"))
+            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, describeFailure(progress));
         String gaps = rollout.restarts() != null || ProtectedWrites.isProtected(rollout) ? progress.reason() : "";
         if (!gaps.isEmpty()) messages.accept("warning: " + gaps);
         Map<String, Integer> states = Objects.requireNonNullElse(rollout.states(), Map.of());
@@ -87,6 +85,13 @@ final class RunningWrite {
                 ? "delivered to " + delivered + ofAll + ProtectedWrites.UNCONFIRMED
                 : "applied on " + applied + ofAll + "; delivered to " + delivered + " more"
                         + ProtectedWrites.UNCONFIRMED;
+    }
+
+    static String describeFailure(RolloutInfo.Progress progress) {
+        if (progress.stopped() != null) return FailureMessages.describeStopped(progress.reason());
+        return progress.phase().startsWith("ABORT")
+                ? FailureMessages.describeRefused(progress.reason())
+                : FailureMessages.describeUndone(progress.reason());
     }
 
     /** Returns the ended rollout. A frozen node uses up the timeout of a request, so the next request goes to another endpoint. */
@@ -130,7 +135,7 @@ final class RunningWrite {
                 + (info.plan().restart() == null ? " is restarting or reloading " : " is restarting ")
                 + String.join(", ", restarts.restarting())
                 + (info.progress().phase().equals("ROLLING_BACK")
-                        ? " to roll it back"
+                        ? " with the previous release"
                         : " (" + restarts.started() + " of " + info.targets() + ")");
     }
 

@@ -55,8 +55,7 @@ public final class FileClient {
     /** Rolls back to release {@code number} by publishing a new release with the same content. */
     public CompletableFuture<FileRelease> rollBack(Coordinate file, long number, String message) {
         return current(file).thenCompose(base -> {
-            if (base == 0)
-                throw new AttuneException(ErrorCode.NOT_FOUND, file + ": there is no release to roll back from");
+            if (base == 0) throw new AttuneException(ErrorCode.NOT_FOUND, file + ": there is no release to undo");
             return rollBack(file, number, message, base);
         });
     }

@@ -32,6 +32,10 @@ public record ReleaseList(
             @Nullable String result,
 
             @JsonPropertyDescription(
+                    "True if a test or a person has ended it before it reached all instances; otherwise absent.")
+            @Nullable Boolean stopped,
+
+            @JsonPropertyDescription(
                     "For a copy of a canary rule's or a rollout's version: the release that was merged into it.")
             @Nullable Long mergedWith,
 

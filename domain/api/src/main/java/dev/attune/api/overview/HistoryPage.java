@@ -39,7 +39,7 @@ public record HistoryPage(
             @JsonUnwrapped Result result,
             @JsonUnwrapped WriteCourse course,
 
-            @JsonPropertyDescription("Present if the write was released, and a rollback has undone it since.") @Nullable Undo undone,
+            @JsonPropertyDescription("Present if the write was released, and has been undone since.") @Nullable Undo undone,
 
             @JsonPropertyDescription(
                     "The results of its bake time, for the first 200 applications that use it and report metrics or logs, the worse ones first. Absent for none.")
@@ -76,6 +76,10 @@ public record HistoryPage(
             @JsonPropertyDescription(
                     "released, refused, rolled-back or in-progress; for a restart, completed, failed or in-progress")
             String outcome,
+
+            @JsonPropertyDescription(
+                    "True if a test or a person has ended it before it reached all instances; otherwise absent.")
+            @Nullable Boolean stopped,
 
             @JsonPropertyDescription("When its rollout ended.") @Nullable String ended,
 

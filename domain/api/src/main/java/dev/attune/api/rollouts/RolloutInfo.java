@@ -35,11 +35,15 @@ public record RolloutInfo(
             String reason,
 
             @JsonPropertyDescription(
-                    "Why it is at this step: test-failed, canary-idle, untested, not-judged, paused-by-command, crash-loop or gave-way. Absent for any other reason.")
+                    "Why it is at this step: test-failed, canary-idle, untested, not-judged, paused-by-command, stopped-by-command, crash-loop or gave-way. Absent for any other reason.")
             @Nullable String cause,
 
             @JsonPropertyDescription("True while no instance has the value, between two tests; otherwise absent.")
-            @Nullable Boolean withdrawn) {}
+            @Nullable Boolean withdrawn,
+
+            @JsonPropertyDescription(
+                    "True if a test or a person has ended it before it reached all instances; otherwise absent.")
+            @Nullable Boolean stopped) {}
 
     /** The strategy and the files. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -20,7 +20,8 @@ public final class ChangeFlow {
     // Part of the stored format: only these prefixes distinguish a change whose release failed from one never released.
     private static final String ROLLOUT_NOTE = "rollout ";
     private static final String REFUSED_NOTE = "refused: ";
-    private static final Pattern ROLLED_BACK_NOTE = Pattern.compile(ROLLOUT_NOTE + "\\d+ rolled back");
+    private static final Pattern ROLLED_BACK_NOTE =
+            Pattern.compile(ROLLOUT_NOTE + "\\d+ (?:stopped|undone|rolled back)");
 
     private final EnvironmentSettings rules;
 
@@ -134,9 +135,9 @@ public final class ChangeFlow {
                 change.coauthors());
     }
 
-    /** Checks that the change may be rolled back. */
+    /** Checks that the change may be undone. */
     public static void requireReleased(Change change) {
-        require(change, "rolled back", Set.of(ChangeState.RELEASED));
+        require(change, "undone", Set.of(ChangeState.RELEASED));
     }
 
     private static void require(Change change, String what, Set<ChangeState> states) {

@@ -72,7 +72,7 @@ public final class FileLayers {
         long other = switched ? lock.former() : lock.release();
         if (rolloutKeys == null) rolloutKeys = lock.changesOnlyRules() ? findEditedKeys() : findChangedKeys(other);
         return Optional.of(new Version(
-                (switched ? "the rollback of rollout " : "rollout ") + lock.rollout(), other, rolloutKeys, null));
+                (switched ? "the undo of rollout " : "rollout ") + lock.rollout(), other, rolloutKeys, null));
     }
 
     /** Returns the keys of the rules that an open edit sets, moves or drops. */

@@ -97,7 +97,7 @@ public final class FilePlanner {
         ReleaseMetadata described = metadata.message().isEmpty()
                 ? new ReleaseMetadata(
                         metadata.author(),
-                        "Roll back to " + earlier.release().number(),
+                        "Undo back to release " + earlier.release().number(),
                         metadata.timeMillis(),
                         metadata.baseRelease(),
                         metadata.rollout(),
@@ -141,7 +141,7 @@ public final class FilePlanner {
         if (!pointer.gray().isEmpty())
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
-                    file + " has gray rules, so a rollout cannot delete it (expected: drop them first)");
+                    file + " has canary rules, so a rollout cannot delete it (expected: drop them first)");
         if (metadata.rollout() == ReleaseMetadata.WAITING)
             return new FilePlan.Delete(guarded(file, Optional.of(pointer), also, List.of()));
         RolloutLock hold = RolloutLock.of(metadata.rollout(), 0, pointer.stable());
@@ -256,7 +256,8 @@ public final class FilePlanner {
         return pointer.gray().stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new AttuneException(ErrorCode.NOT_FOUND, file + " has no gray rule of this name."));
+                .orElseThrow(
+                        () -> new AttuneException(ErrorCode.NOT_FOUND, file + " has no canary rule of this name."));
     }
 
     private static List<GrayRule> without(Pointer pointer, GrayRule gone) {
@@ -292,7 +293,7 @@ public final class FilePlanner {
         throw new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
                 "Rollout " + hold.rollout() + " of " + file.environment() + " is changing " + file
-                        + " (expected: wait until it has ended, override it with an emergency release, or abort it: attune rollout abort "
+                        + " (expected: wait until it has ended, override it with an emergency release, or stop it: attune rollout abort "
                         + file.environment() + " " + hold.rollout() + ")");
     }
 
@@ -300,7 +301,7 @@ public final class FilePlanner {
     public static AttuneException refuseAsBusy() {
         return new AttuneException(
                 ErrorCode.OVERLOADED,
-                "An earlier write of the file is still being delivered. Try again, or replace it with a rollback or --strategy immediate.");
+                "An earlier write of the file is still being delivered. Try again, or replace it with an undo or --strategy immediate.");
     }
 
     /** Returns the error for a file that does not exist. */

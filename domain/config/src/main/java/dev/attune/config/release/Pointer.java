@@ -210,7 +210,7 @@ public record Pointer(
     }
 
     private static String describeExcess(List<GrayRule> rules) {
-        return "gray rules: " + rules.size() + " (expected: <= " + GRAY_MAX + ")";
+        return "canary rules: " + rules.size() + " (expected: <= " + GRAY_MAX + ")";
     }
 
     /**

@@ -85,7 +85,7 @@ final class FilePlannerTest {
         assertThat(plan.release().kind()).isEqualTo(ReleaseKind.ROLLBACK);
         assertThat(plan.release().parent()).isEqualTo(3);
         assertThat(plan.release().text()).isEqualTo(old);
-        assertThat(plan.release().message()).isEqualTo("Roll back to 2");
+        assertThat(plan.release().message()).isEqualTo("Undo back to release 2");
     }
 
     @Test

@@ -214,7 +214,7 @@ final class HeldPointerTest {
         GrayRule rule = new GrayRule("g", new Audience(Set.of(), List.of(), Map.of(), 500), 5, "salt");
         Pointer gray = new Pointer(3, 7, Digests.sha256(TEXT), "bob", 1, 11, List.of(rule));
         assertThatThrownBy(() -> planner.delete(FILE, Optional.of(gray), TxnAttachments.NOTHING, BY_SEVEN))
-                .hasMessageContaining("gray rules");
+                .hasMessageContaining("canary rules");
     }
 
     private Document document(Bytes text) {

@@ -86,7 +86,7 @@ final class QuietResult {
             return Optional.of("series were dropped, because the leader's memory for metrics is full");
         // The steps before the rollback of another write are no evidence.
         if (!end.isHeard() && isReporting && after.steps() < reference.stepsPerReport())
-            return Optional.of("a rollback left too little of its bake time");
+            return Optional.of("an undo left too little of its bake time");
         if (!end.isHeard()) return Optional.of("the application has stopped reporting");
         if (after.describeUnreadable().isPresent()) return after.describeUnreadable();
         double usualFailures =

@@ -71,7 +71,7 @@ public record ExternalGuardEvaluator(
                     all.size(),
                     "the canaries stopped responding: the query has had no result for them for a minute");
         if (signals.nowMillis() < cleanMillis)
-            return inconclusive(spec, "the metrics still show the release that was rolled back");
+            return inconclusive(spec, "the metrics still show the release that was stopped or undone");
         String gap = findGap(query, results);
         if (!gap.isEmpty()) return inconclusive(spec, gap);
         if (guard.breaks(results.get(0).value()))

@@ -328,7 +328,7 @@ final class WorkerScenariosTest {
         for (int i = 0; i < Bake.DEFAULT_STEPS; i++) worker.check(bake);
         bake.rollBack(2, worker.log().step(), Bake.DEFAULT_STEPS);
 
-        assertThat(worker.runBake(bake).detail()).isEqualTo("a rollback left too little of its bake time");
+        assertThat(worker.runBake(bake).detail()).isEqualTo("an undo left too little of its bake time");
     }
 
     @Test

@@ -108,8 +108,8 @@ public final class Coordinator {
                 yield Moves.enterStage(rollout, record.at().stage() + 1, command.formatReason("advanced"), nowMillis);
             }
             case ABORT -> {
-                require(!phase.isEnd() && !phase.isUndo(), record, "aborted");
-                yield Moves.back(rollout, command.cause(), command.formatReason("aborted"), nowMillis);
+                require(!phase.isEnd() && !phase.isUndo(), record, "stopped");
+                yield Moves.back(rollout, command.cause(), command.formatReason("stopped"), nowMillis);
             }
         };
     }

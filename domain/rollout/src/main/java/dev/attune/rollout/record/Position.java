@@ -4,7 +4,7 @@ package dev.attune.rollout.record;
  * The phase, step and stage of a rollout.
  *
  * @param step counts the record's transitions, from 1; directives and responses carry it (R6)
- * @param stage the index of the current or last stage of a progressive rollout, from 0; -1 before the first
+ * @param stage the index of the current or last stage of a progressive rollout, from 0; -1 before the first, and once a release to all instances is undone
  * @param bound in {@link Phase#STAGE}, the highest {@link CohortOrder position} in the cohort; otherwise -1
  */
 public record Position(Phase phase, long step, int stage, long bound) {

@@ -99,16 +99,31 @@ public record RolloutRecord(
         return plan.strategy() instanceof Strategy.Progressive staged && staged.isShortTest();
     }
 
+    /** Returns whether a test or a person has ended it before it reached all instances. Any other failure is a refusal or an undo. */
+    public boolean isStopped() {
+        if (!phase().isFailure()) return false;
+        boolean isUnused = phase() == Phase.ABORTING || phase() == Phase.ABORTED;
+        return isUnused ? cause() == StepCause.STOPPED_BY_COMMAND : at.stage() >= 0;
+    }
+
+    /** Returns the word for the outcome of a rollout that has ended. */
+    public String describeOutcome() {
+        if (isStopped() || (kind() == RolloutKind.RESTART && phase().isFailure())) return "stopped";
+        if (phase() == Phase.COMMITTED) return kind() == RolloutKind.RESTART ? "completed" : "released";
+        return phase() == Phase.ABORTED ? "refused" : "undone";
+    }
+
     public long step() {
         return at.step();
     }
 
     /** Returns the record of the next step, in {@code phase}. */
     public RolloutRecord movedTo(Phase phase, String why, long nowMillis) {
+        int stage = phase() == Phase.DO_COMMIT && phase.isFailure() ? -1 : at.stage();
         return new RolloutRecord(
                 number,
                 plan,
-                new Position(phase, step() + 1, at.stage(), -1),
+                new Position(phase, step() + 1, stage, -1),
                 false,
                 why,
                 targets,

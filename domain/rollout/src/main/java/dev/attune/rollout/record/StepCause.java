@@ -6,6 +6,8 @@ import dev.attune.model.rollout.Judgement;
 public enum StepCause {
     /** An operator has paused the rollout, and not the server. */
     PAUSED_BY_COMMAND("paused by "),
+    /** An operator has stopped the rollout. The reasons of earlier versions have no such cause. */
+    STOPPED_BY_COMMAND("stopped by "),
     /** The files were switched without a canary, because the fleet is in a crash loop. */
     CRASH_LOOP("no instance was running, so the next processes to start tested the release"),
     /** A tuning step or a test was rolled back so that a write could have its canary. That says nothing about its value. */

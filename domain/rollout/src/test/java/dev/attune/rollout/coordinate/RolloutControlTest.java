@@ -74,7 +74,7 @@ final class RolloutControlTest {
             if (state == InstanceState.PREPARED) scene.all(InstanceState.PREPARED);
             scene.command(RolloutControl.Kind.ABORT);
             assertThat(scene.record().phase()).isEqualTo(expected);
-            assertThat(scene.record().reason()).isEqualTo("aborted by bob: because");
+            assertThat(scene.record().reason()).isEqualTo("stopped by bob: because");
             scene.all(InstanceState.REVERTED);
             assertThat(scene.record().phase().isEnd()).isTrue();
         });

@@ -34,7 +34,7 @@ public record Memory(
     /** Blocks a value that was rolled back. The second rollback within an hour trips the policy. */
     public Memory rolledBack(Setting value, Setting from, long nowMillis) {
         GuardState after = guards.rolledBack(value, from, nowMillis);
-        String why = after.tripped(nowMillis) ? "two changes were rolled back within an hour" : tripped;
+        String why = after.tripped(nowMillis) ? "two changes were undone within an hour" : tripped;
         return new Memory(after, threshold, missingSinceMillis, why, goal);
     }
 

@@ -193,7 +193,7 @@ public record GuardChain(@Nullable ValueRange range, Limits limits) {
         void checkNotBlocked(Setting to) {
             for (BlockedRange each : state.quarantines())
                 if (each.blocks(to, now))
-                    refuse(RefusalReason.QUARANTINE, each.value().text() + " was rolled back");
+                    refuse(RefusalReason.QUARANTINE, each.value().text() + " was undone");
             if (refusal == null) passed.add("quarantine");
         }
 

@@ -24,8 +24,8 @@ public enum RefusalReason {
     CLAMPED("it was brought within bounds"),
     /** Too many changes this hour. */
     BUDGET("the budget of changes is used up"),
-    /** The value was tried and rolled back. */
-    QUARANTINE("the value was tried and rolled back"),
+    /** The value was tried and undone. */
+    QUARANTINE("the value was tried and undone"),
     /** The key does not limit anything now, so changing it cannot help. */
     NOT_BINDING("the key does not limit anything now"),
     /** Too many automatic changes in flight. */

@@ -36,7 +36,7 @@ final class ReleaseStory {
         awaitPrice("90.00 EUR");
 
         showRefusal();
-        transcript.printHeading("A value that fails on one instance is rolled back on all");
+        transcript.printHeading("A value that fails on one instance is undone on all");
         transcript.printComment(
                 "The value passes validation. One instance then fails to apply it, while the write still waits.");
         shell.runExpecting(EXIT_FAILED, "set", DemoWorld.ADDRESS, "prices.currency", "CHF")
@@ -44,7 +44,7 @@ final class ReleaseStory {
         awaitPrice("90.00 EUR");
 
         showCanary();
-        transcript.printHeading("See what changed, and roll back to a time");
+        transcript.printHeading("See what changed, and undo it back to a time");
         transcript.printComment("The author, bootstrap, is the administrator token that a new cluster creates.");
         shell.run("history", "demo", "--since", time).require(DISCOUNT + ": 0 -> 10");
         shell.run("rollback", "demo", "--to", time, "--yes");
@@ -73,7 +73,7 @@ final class ReleaseStory {
                 .mapToLong(each -> Collections.max(each.releases()))
                 .max()
                 .orElseThrow();
-        shell.runExpecting(EXIT_FAILED, "set", DemoWorld.ADDRESS, FAILING, "1").require("stopped on the canary");
+        shell.runExpecting(EXIT_FAILED, "set", DemoWorld.ADDRESS, FAILING, "1").require("Stopped on the canary");
         long harmed = world.instances().stream()
                 .filter(each -> Collections.max(each.releases()) > newest)
                 .count();

@@ -100,7 +100,7 @@ public final class FlagGuard {
             else rollback.release(reported, finding);
         } catch (AttuneException e) {
             // The message may quote a value.
-            return report(view, finding, "Taking it back failed with " + e.code() + ". " + advice);
+            return report(view, finding, "Its undo failed with " + e.code() + ". " + advice);
         }
         log(finding, "taken-back");
         return true;

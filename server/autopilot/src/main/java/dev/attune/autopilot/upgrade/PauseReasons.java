@@ -29,7 +29,7 @@ record PauseReasons(TuningServices services, AppPolicies app, LoadedPolicy polic
         if (level < 1 && lacksGain())
             reasons.add("its goal has no gain, so it only recommended, and would now change its key");
         if (level < 1 && isWatchedByGuardsThatOnlyReported())
-            reasons.add("its guards only reported, and could now roll back its last change");
+            reasons.add("its guards only reported, and could now undo its last change");
         if (level < 2 && wasStagedByDefault())
             reasons.add("it names no strategy, so its changes were staged, and would now reach all instances at once");
         if (level < 2 && wantsFlagOff())

@@ -208,7 +208,7 @@ final class StageWatch {
             worst = new StageVerdict(
                     worst.verdict(),
                     calmMillis > nowMillis
-                            ? "the metrics still show the release that was rolled back"
+                            ? "the metrics still show the release that was stopped or undone"
                             : "the samples of this stage have not reached Prometheus yet",
                     worst.tiles());
         Judgement judgement = judgement(worst.verdict());

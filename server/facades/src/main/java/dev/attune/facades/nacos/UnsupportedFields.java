@@ -43,7 +43,7 @@ final class UnsupportedFields {
         });
         // In a read, the tag is a label of the client.
         if (write && !fields.apply("tag").isEmpty())
-            throw refuse("tag", "a gray rule of the file for the label tag, see attune canary --help");
+            throw refuse("tag", "a canary rule of the file for the label tag, see attune canary --help");
     }
 
     private static AttuneException refuse(String name, String alternative) {

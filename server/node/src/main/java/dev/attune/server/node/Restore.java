@@ -169,7 +169,7 @@ public final class Restore {
             for (Operation each : OpenVotes.listAborts(range -> read(store, range))) {
                 CommandResult aborted = store.apply(++index, new Command.Mutate(null, each));
                 if (aborted.error() != null)
-                    throw new IOException("a rollout could not be aborted: " + aborted.message());
+                    throw new IOException("a rollout could not be stopped: " + aborted.message());
                 store.commit();
             }
             try (Store.Frozen frozen = store.freeze()) {

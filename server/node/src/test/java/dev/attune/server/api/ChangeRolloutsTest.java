@@ -99,7 +99,7 @@ final class ChangeRolloutsTest extends OrdersOnNode {
             assertThat(call("GET", path("back", "new.yaml"), "").statusCode()).isEqualTo(404);
             JsonNode again = state("back", id);
             assertThat(again.get("state").asText()).isEqualTo("APPROVED");
-            assertThat(again.get("note").asText()).contains("rolled back").contains("no memory");
+            assertThat(again.get("note").asText()).contains(" undone: ").contains("no memory");
 
             assertThat(ended("back", rolledOut("back", id, "{}")).get("phase").asText())
                     .isEqualTo("COMMITTED");
@@ -131,7 +131,7 @@ final class ChangeRolloutsTest extends OrdersOnNode {
             call("POST", "/api/v1/envs/steps/rollouts/" + number + "/abort", "");
             assertThat(ended("steps", number).get("phase").asText()).isEqualTo("ROLLED_BACK");
             await().until(() -> (fleet.values("v") + "" + fleet.values("n") + fleet.values("o")).equals("[1][-][1]"));
-            assertThat(state("steps", id).get("note").asText()).contains("aborted by");
+            assertThat(state("steps", id).get("note").asText()).contains("stopped by");
         }
     }
 
@@ -206,7 +206,7 @@ final class ChangeRolloutsTest extends OrdersOnNode {
                 "{\"files\":[{\"application\":\"orders\",\"file\":\"a.yaml\",\"delete\":true}]}");
 
         assertThat(refused.statusCode()).as(refused.body()).isEqualTo(412);
-        assertThat(refused.body()).contains("gray rules");
+        assertThat(refused.body()).contains("canary rules");
     }
 
     @Test

@@ -44,7 +44,7 @@ final class LeavingTest extends OrdersOnNode {
     @Test
     void valueThatCallsExit_isReportedAsFailed_althoughAHookClosesTheClient() throws Exception {
         assertThat(writeWhileEnding("exit-in-listener").body())
-                .contains("rolled back", "its process exited while applying the change");
+                .contains("undone", "its process exited while applying the change");
     }
 
     @OnlyInLongRun

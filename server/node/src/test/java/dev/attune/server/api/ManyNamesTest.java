@@ -20,7 +20,7 @@ final class ManyNamesTest extends SharedNodeFixture {
         callOk("PUT", file, "1");
         for (int i = 0; i < 32; i++) callOk("PUT", file + "/gray/r" + i, rule);
 
-        assertThat(call("PUT", file + "/gray/more", rule).body()).contains("TOO_LARGE", "gray rules: 33");
+        assertThat(call("PUT", file + "/gray/more", rule).body()).contains("TOO_LARGE", "canary rules: 33");
     }
 
     @Test

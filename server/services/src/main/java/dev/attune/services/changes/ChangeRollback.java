@@ -50,7 +50,7 @@ public final class ChangeRollback {
     private Delivered<Change> commit(StoreView view, StoredChange held, String undoId, String who, String message) {
 
         String environment = held.environment();
-        String why = message.isEmpty() ? "Roll back change " + held.change().id() : message;
+        String why = message.isEmpty() ? "Undo change " + held.change().id() : message;
         List<FileEdit> items = UndoTarget.of(environment, held.change())
                 .selectRemaining(resolver)
                 .toEdits();

@@ -146,7 +146,7 @@ final class TimeRollbackPlanner {
             if (!excluded)
                 throw new AttuneException(
                         ErrorCode.FAILED_PRECONDITION,
-                        "Nothing was rolled back, because release " + found.release() + " of " + file
+                        "Nothing was undone, because release " + found.release() + " of " + file
                                 + " was pruned (expected: a later time, or another application)");
             keep(file, "shared", visible);
             return;
@@ -227,7 +227,7 @@ final class TimeRollbackPlanner {
     private static AttuneException refuseAsTooLarge() {
         return new AttuneException(
                 ErrorCode.TOO_LARGE,
-                "Nothing was rolled back, because one change has at most " + Change.FILES_MAX + " files and "
+                "Nothing was undone, because one change has at most " + Change.FILES_MAX + " files and "
                         + Change.BYTES_MAX + " bytes (expected: a later time, or one application at a time)");
     }
 }

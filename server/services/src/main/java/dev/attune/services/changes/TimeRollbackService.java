@@ -115,7 +115,7 @@ public final class TimeRollbackService {
                 });
         if (texts.isEmpty())
             throw new AttuneException(
-                    ErrorCode.FAILED_PRECONDITION, "This rollback only stops rollouts, which needs no approval.");
+                    ErrorCode.FAILED_PRECONDITION, "This undo only stops rollouts, which needs no approval.");
         return changes.submit(
                 caller,
                 scope.environment(),
@@ -129,9 +129,9 @@ public final class TimeRollbackService {
         if (!planned.undecided().isEmpty()) throw refuseToGuess(planned.undecided());
         if (!digest.isEmpty() && !digest.equals(planned.diff().digest()))
             throw new AttuneException(
-                    ErrorCode.CONFLICT, "The files have changed since this rollback was shown. Review it again.");
+                    ErrorCode.CONFLICT, "The files have changed since this undo was shown. Review it again.");
         if (planned.edits().isEmpty())
-            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "There is nothing to roll back.");
+            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "There is nothing to undo.");
         return planned.edits();
     }
 
@@ -142,13 +142,13 @@ public final class TimeRollbackService {
                 .collect(Collectors.joining(", "));
         return new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
-                "Nothing was rolled back, because secrets have changed together with other keys: "
+                "Nothing was undone, because secrets have changed together with other keys: "
                         + Excerpts.truncate(names, NAMES_LENGTH_MAX)
                         + " (expected: --keep-secrets or keepSecrets=true to keep them with their user names, or --secrets or secrets=true to restore them)");
     }
 
     private ReleaseMetadata toMetadata(Principal caller, RollbackScope scope, String message, boolean emergency) {
-        String fallback = "Roll back to " + Instant.ofEpochSecond(scope.timeMillis() / 1000);
+        String fallback = "Undo back to " + Instant.ofEpochSecond(scope.timeMillis() / 1000);
         return RollbackRules.toMetadata(caller, message, fallback, emergency, audit.millis());
     }
 }

@@ -71,7 +71,7 @@ public record UndoTarget(
     public static UndoTarget of(RolloutRecord rollout) {
         boolean ended = rollout.phase().isEnd();
         if (ended && rollout.phase() != Phase.COMMITTED)
-            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "Only a completed rollout can be rolled back.");
+            throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "Only a completed rollout can be undone.");
         RolloutPlan plan = rollout.plan();
 
         if (!plan.kind().changesFiles())

@@ -151,7 +151,7 @@ final class CanaryTurn {
         if (running.filter(RolloutRecord::paused).isPresent())
             throw refuse("Nothing was published: the write can be tested only after rollout "
                     + running.get().number()
-                    + " of the same file, which is paused. Resume or abort it, or skip the test with --intended.");
+                    + " of the same file, which is paused. Resume or stop it, or skip the test with --intended.");
         await(running, List.of());
     }
 
@@ -254,7 +254,7 @@ final class CanaryTurn {
         return ProtectedWrites.WAITS + " (write "
                 + WriteResults.findWrite(view, plan.environment(), stage.get().number()) + " by "
                 + stage.get().plan().author() + (queue.isEmpty() ? "" : "; " + queue)
-                + "). Try again at once to stay in the queue, or replace it with a rollback or --strategy immediate.";
+                + "). Try again at once to stay in the queue, or replace it with an undo or --strategy immediate.";
     }
 
     /** Returns a write that leaves the queue when it is committed or refused. */

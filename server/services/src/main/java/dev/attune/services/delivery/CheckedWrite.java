@@ -6,6 +6,7 @@ import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.rollout.FailureMessages;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.RolloutId;
@@ -129,8 +130,8 @@ final class CheckedWrite {
         parts.end(Outcome.ROLLED_BACK, plan, verdict.reason());
         throw new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
-                "The release was rolled back: "
-                        + ObjectionAdvice.append(verdict.reason(), poll.awaitRemaining(), true, order.plan()));
+                FailureMessages.describeUndone(
+                        ObjectionAdvice.append(verdict.reason(), poll.awaitRemaining(), true, order.plan())));
     }
 
     /** Stores a verdict. Returns the rollout that has taken the write over, possibly before the verdict; 0 if the write has ended. */
@@ -168,7 +169,7 @@ final class CheckedWrite {
     private AttuneException toUnknown(String cause, long write) {
         return new AttuneException(
                 ErrorCode.OUTCOME_UNKNOWN,
-                "The release is published, but can still be rolled back (" + cause + "). Run: attune history "
+                "The release is published, but can still be undone (" + cause + "). Run: attune history "
                         + plan.environment() + " --write " + write);
     }
 }

@@ -163,6 +163,7 @@ public final class FileJson {
                     outcome.state() != ReleaseOutcome.State.ABORTED || outcome.result() == null
                             ? null
                             : outcome.result().word(),
+                    outcome.stopped() ? true : null,
                     copy == null ? null : copy.mergedWith(),
                     copy != null && outcome.wasCurrent() ? ApiValues.time(outcome.timeMillis()) : null,
                     outcome.hidden() ? true : null));

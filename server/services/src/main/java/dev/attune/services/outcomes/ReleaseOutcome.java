@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param replaced the release that was current just before that time; 0 for none
  * @param deletion the deletion of the file before the next release was written; null if there was none
  * @param result the outcome of its rollout; null if none is retained
+ * @param stopped whether a test or a person has ended that rollout
  * @param copy null unless it is a merged copy
  * @param hidden whether another release stands for the same write. A copy stands for its original only if it became current instead
  */
@@ -20,6 +21,7 @@ public record ReleaseOutcome(
         long replaced,
         @Nullable Deletion deletion,
         WriteResult.@Nullable Outcome result,
+        boolean stopped,
         @Nullable Copy copy,
         boolean hidden) {
     /**

@@ -127,6 +127,7 @@ public final class ReleaseOutcomes {
                 delivery == null
                         ? null
                         : WriteResults.toOutcome(delivery.rollout().phase()),
+                delivery != null && delivery.rollout().isStopped(),
                 copies.get(release.number),
                 isHidden(release.number, state));
     }

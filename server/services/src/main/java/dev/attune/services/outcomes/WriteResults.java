@@ -1,6 +1,7 @@
 package dev.attune.services.outcomes;
 
 import dev.attune.config.audit.StopRecord;
+import dev.attune.config.audit.TestRecord;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.config.audit.WriteResult.Outcome;
 import dev.attune.config.record.Excerpts;
@@ -96,6 +97,17 @@ public final class WriteResults {
                 ? read(view, environment, stored.modRevision(), result.rollout())
                         .map(now -> now.stop() == null ? now.with(result.tests(), null) : now)
                 : Optional.of(result);
+    }
+
+    /** Returns whether a write was {@linkplain RolloutRecord#isStopped stopped}. Its last test tells if its rollout is no longer retained. */
+    public static boolean isStopped(StoreView view, String environment, WriteResult result) {
+        if (result.rollout() == 0 || result.outcome() == Outcome.RELEASED || result.outcome() == Outcome.IN_PROGRESS)
+            return false;
+        return view.get(RolloutKeys.record(environment, result.rollout()))
+                .map(stored -> RolloutRecordCodec.decodeRecord(stored.value()).isStopped())
+                .orElseGet(() -> !result.tests().isEmpty()
+                        && result.tests().getLast().outcome() != TestRecord.Outcome.PASSED
+                        && result.tests().getLast().outcome() != TestRecord.Outcome.NOT_JUDGED);
     }
 
     static Outcome toOutcome(Phase phase) {

@@ -248,13 +248,13 @@ record EmergencyValues(
         if (refused.isEmpty())
             return Optional.of(
                     undone.stream().allMatch(Entry::rollback)
-                            ? "undoes the rollback of " + describe(undone)
+                            ? "releases the undone value of " + describe(undone)
                             : "undoes the emergency release of " + describe(undone));
         String keys = refused.size() == 1 ? refused.get(0).key : "KEY";
         throw new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
                 refused.stream().allMatch(Entry::rollback)
-                        ? "This would undo the rollback of " + describe(refused)
+                        ? "This would release the undone value of " + describe(refused)
                                 + " (expected: the same value in the source, or --undo-rollback " + keys + ")"
                         : "This would undo the emergency release of " + describe(refused)
                                 + " (expected: the same value in the source, or --undo-emergency " + keys + ")");

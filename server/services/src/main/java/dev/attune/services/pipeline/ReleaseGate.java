@@ -81,8 +81,8 @@ public final class ReleaseGate {
             requireOpenEnvironment(batch, edit);
         } catch (AttuneException e) {
             String context = overrules
-                    ? "This rollback undoes somebody else's rollback or emergency release: "
-                    : "This rollback undoes more than the last release: ";
+                    ? "This undoes somebody else's undo or emergency release: "
+                    : "This undoes more than the last release: ";
             throw batch.describe(edit.file(), Plan.Exposure.explain(context, e));
         }
     }
@@ -96,8 +96,7 @@ public final class ReleaseGate {
                     && RollbackSecrets.undoesRotationByOther(
                             edit.snapshot(), edit.restored(), batch.metadata().author()))
                 throw batch.describe(
-                        edit.file(),
-                        Plan.Exposure.explain("This rollback undoes somebody else's change of a secret: ", e));
+                        edit.file(), Plan.Exposure.explain("This undoes somebody else's change of a secret: ", e));
         }
     }
 

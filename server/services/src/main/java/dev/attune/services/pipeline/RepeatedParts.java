@@ -50,7 +50,7 @@ record RepeatedParts(String file, List<Entry> entries) {
                                 + " (expected: a source without that edit, or --undo-rollback " + key + ")"
                                 + (advice == null ? "" : ". " + IntentAdvice.describe(advice));
                     case UNDO, ROLLBACK ->
-                        "This would undo the rollback of " + describe()
+                        "This would release the undone value of " + describe()
                                 + " (expected: a source without that edit, or --undo-rollback " + key + ")";
                     case EMERGENCY ->
                         "This would undo the emergency release of " + describe()
@@ -61,7 +61,7 @@ record RepeatedParts(String file, List<Entry> entries) {
     Optional<CodedWarning> toWarning() {
         return entries.stream().findFirst().map(first -> switch (first.stop.kind()) {
             case ROLLOUT, OVERRIDDEN -> WarningCode.STOPPED_VALUE.with("releases the stopped value of " + describe());
-            case UNDO, ROLLBACK -> WarningCode.EMERGENCY_UNDONE.with("undoes the rollback of " + describe());
+            case UNDO, ROLLBACK -> WarningCode.EMERGENCY_UNDONE.with("releases the undone value of " + describe());
             case EMERGENCY -> WarningCode.EMERGENCY_UNDONE.with("undoes the emergency release of " + describe());
         });
     }

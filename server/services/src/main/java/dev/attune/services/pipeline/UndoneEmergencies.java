@@ -42,6 +42,6 @@ public final class UndoneEmergencies {
         RequestWarnings.addDeliveryNote(
                 canary
                         ? "this rule overrides the emergency value of " + names
-                        : "this rollback undid the emergency value of " + names);
+                        : "this undid the emergency value of " + names);
     }
 }

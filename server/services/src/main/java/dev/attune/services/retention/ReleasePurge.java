@@ -69,7 +69,7 @@ final class ReleasePurge {
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
                     "Instances get release " + number + " of " + file
-                            + " (expected: release another content, or drop its gray rule, first)");
+                            + " (expected: release another content, or drop its canary rule, first)");
     }
 
     /** A queued rollout has written its release but does not hold the file yet. */
@@ -79,7 +79,7 @@ final class ReleasePurge {
         if (outcomes.values().stream().anyMatch(each -> each.state() == ReleaseOutcome.State.PENDING))
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
-                    "A queued rollout has this release (expected: abort the rollout first)");
+                    "A queued rollout has this release (expected: stop the rollout first)");
     }
 
     /** Returns deletions of the contents of finished changes that are equal, or show a current secret. An open change still needs its content. */

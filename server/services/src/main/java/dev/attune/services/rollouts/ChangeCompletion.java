@@ -24,7 +24,6 @@ import dev.attune.services.keyspace.StoreView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -67,8 +66,7 @@ final class ChangeCompletion {
     }
 
     private static String describe(RolloutRecord ended) {
-        return ended.phase().name().toLowerCase(Locale.ROOT).replace('_', ' ')
-                + (ended.reason().isEmpty() ? "" : ": " + ended.reason());
+        return ended.describeOutcome() + (ended.reason().isEmpty() ? "" : ": " + ended.reason());
     }
 
     private Optional<Transition.Part> part(RolloutRecord next, KeyValue stored) {

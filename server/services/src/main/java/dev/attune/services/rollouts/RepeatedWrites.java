@@ -19,7 +19,7 @@ public final class RepeatedWrites {
 
     private RepeatedWrites() {}
 
-    /** Fails with {@code FAILED_PRECONDITION} if a write that nobody has checked repeats one that was just rolled back. Blocks. */
+    /** Fails with {@code FAILED_PRECONDITION} if a write that nobody has checked repeats one that was just undone. Blocks. */
     public static void requireNew(StoreView view, InstanceDelivery.Order order, PlannedWrites writes) {
         if (order.isUrgent()) return;
         for (PlannedWrites.Move move : writes.moves()) {
@@ -40,7 +40,7 @@ public final class RepeatedWrites {
                 throw new AttuneException(
                         ErrorCode.FAILED_PRECONDITION,
                         "Nothing was published: the same content of " + move.file()
-                                + " was just rolled back, and no instance can check it now. To publish without a vote, use --strategy immediate.");
+                                + " was just undone, and no instance can check it now. To publish without a vote, use --strategy immediate.");
         }
     }
 

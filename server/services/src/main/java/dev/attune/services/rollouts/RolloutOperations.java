@@ -322,7 +322,7 @@ public final class RolloutOperations {
             if (e.code() == ErrorCode.FAILED_PRECONDITION) return;
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
-                    "Rollout " + successor.number() + " is queued, but rollout " + number + " could not be aborted: "
+                    "Rollout " + successor.number() + " is queued, but rollout " + number + " could not be stopped: "
                             + e.getMessage() + " Run: attune rollout abort " + successor.environment() + " " + number,
                     e);
         }

@@ -17,6 +17,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Operation;
+import dev.attune.model.rollout.FailureMessages;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.Deadlines;
 import dev.attune.rollout.plan.FileMove;
@@ -304,8 +305,9 @@ public final class WriteRollouts {
 
     private static AttuneException toFailure(RolloutRecord record) {
         boolean used = record.phase() == Phase.ROLLING_BACK || record.phase() == Phase.ROLLED_BACK;
+        String reason = record.reason();
+        String message = used ? FailureMessages.describeUndone(reason) : FailureMessages.describeRefused(reason);
         return new AttuneException(
-                ErrorCode.FAILED_PRECONDITION,
-                (used ? "The release was rolled back: " : "Nothing was published: ") + record.reason());
+                ErrorCode.FAILED_PRECONDITION, record.isStopped() ? FailureMessages.describeStopped(reason) : message);
     }
 }

@@ -34,7 +34,7 @@ public record Restoration(StoredRelease content, TuningEffect tuning) {
             return undo(snapshot, earlier, written, declared, undo.keepsLaterValues())
                     .orElseThrow(() -> new AttuneException(
                             ErrorCode.CONFLICT,
-                            "Nothing was rolled back, because a later write has changed "
+                            "Nothing was undone, because a later write has changed "
                                     + snapshot.compare(snapshot.readRelease(release), written) + " back already."));
         }
         if (intent instanceof RollbackIntent.ToTime time)
@@ -131,7 +131,6 @@ public record Restoration(StoredRelease content, TuningEffect tuning) {
     private static AttuneException refuse(String cause) {
         return new AttuneException(
                 ErrorCode.CONFLICT,
-                "Nothing was rolled back, because " + cause
-                        + ". Undo that write first, or set the values that you need.");
+                "Nothing was undone, because " + cause + ". Undo that write first, or set the values that you need.");
     }
 }

@@ -45,7 +45,7 @@ public final class RollbackSecrets {
         if (changed.isEmpty()) return Optional.empty();
         String names = String.join(", ", changed.subList(0, Math.min(NAMES_MAX, changed.size())))
                 + (changed.size() > NAMES_MAX ? ", ..." : "");
-        return Optional.of("The rollback changes a secret of " + snapshot.file() + ": " + names + ".");
+        return Optional.of("The undo changes a secret of " + snapshot.file() + ": " + names + ".");
     }
 
     /** Returns the ciphertexts of a release by their key or reference. In a file without keys, they go by the name of the file. */

@@ -169,7 +169,7 @@ final class NotificationDeliveryTest {
         runUntil(100, () -> messages(receiver).contains("back"));
 
         assertThat(String.join("", receiver.bodies()))
-                .contains("ada released " + file + " (release 2)", "ada rolled back " + file + " (release 3)");
+                .contains("ada released " + file + " (release 2)", "ada undid a write: " + file + " (release 3)");
     }
 
     @Test
@@ -302,7 +302,7 @@ final class NotificationDeliveryTest {
         runUntil(100, () -> receiver.bodies().size() == 1 && other.bodies().size() >= 2);
 
         assertThat(receiver.bodies().get(0))
-                .contains("was rolled back", "orders/i1 rejected the release")
+                .contains("was undone", "orders/i1 rejected the release")
                 .doesNotContain("hunter2");
         assertThat(other.bodies().get(1)).contains("\"rollout\":7", "\"outcome\":\"ROLLED_BACK\"");
     }

@@ -67,7 +67,7 @@ public final class FailingSources implements ProblemSource {
             case SourceStatusRequest.UNREADABLE -> "the source cannot be read";
             case SourceStatusRequest.INVALID ->
                 PATH.matcher(file).matches() ? "the file " + file + " is invalid" : "the source is invalid";
-            case SourceStatusRequest.REFUSED -> "its change was refused or rolled back";
+            case SourceStatusRequest.REFUSED -> "its change was refused, stopped or undone";
             default ->
                 throw FileRequests.invalid("result: missing or unknown (expected: ok, unreadable, invalid or refused)");
         };

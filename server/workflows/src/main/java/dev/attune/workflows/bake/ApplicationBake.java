@@ -313,7 +313,7 @@ final class ApplicationBake {
         } else if (suspects.stream().anyMatch(TracedWrite::isTuningStep)) {
             if (takeStepsBack(view, suspects, reason, nowMillis)) return "";
             if (bake.suspectWrites()) return react(view, bake.finding().orElseThrow(), nowMillis);
-            objection = Optional.of("the tuning step could not be taken back");
+            objection = Optional.of("the tuning step could not be undone");
         } else {
             objection = undo(view, deployment.isPresent(), reason);
         }

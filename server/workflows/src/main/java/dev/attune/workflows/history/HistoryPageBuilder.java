@@ -18,6 +18,7 @@ import dev.attune.services.imports.ImportGraph;
 import dev.attune.services.imports.UnreadableImports;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.WriteCourses;
+import dev.attune.services.outcomes.WriteResults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -248,12 +249,13 @@ final class HistoryPageBuilder {
                 .toList();
     }
 
-    private static HistoryPage.Result toResponse(WriteResult result, Action action) {
+    private HistoryPage.Result toResponse(WriteResult result, Action action) {
         boolean ended = result.outcome() != Outcome.IN_PROGRESS;
         String outcome = result.outcome().word();
         if (action == Action.RESTART && ended) outcome = result.outcome() == Outcome.RELEASED ? "completed" : "failed";
         return new HistoryPage.Result(
                 outcome,
+                WriteResults.isStopped(view, query.environment(), result) ? true : null,
                 ended && result.rollout() > 0 ? ApiValues.time(result.timeMillis()) : null,
                 ApiValues.emptyToNull(result.reason()),
                 ApiValues.emptyToNull(result.delivery()),

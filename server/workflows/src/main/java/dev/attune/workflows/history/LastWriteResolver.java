@@ -48,7 +48,7 @@ final class LastWriteResolver {
                                 + " (expected: the number of the release to go back to)"));
         // A failed rollback does not count, so that it can be retried.
         if (isLastAFailure(each -> each.refusal() == null && !each.isRollback(view)))
-            throw refuse("was stopped, and is already rolled back", write);
+            throw refuse("was stopped, so there is nothing to undo", write);
         if (!write.files().stream().allMatch(each -> caller.rights().allows(Verb.READ, each.file())))
             throw refuse("also changed files that you may not read", write);
 
@@ -59,7 +59,7 @@ final class LastWriteResolver {
 
         Set<String> others = listApplications(target);
         others.remove(file.application());
-        if (write.isRollback(view)) throw refuse("was a rollback, so the file is already rolled back", write);
+        if (write.isRollback(view)) throw refuse("was itself an undo", write);
         if (isLastAFailure(each -> !each.isRollback(view))) throw refuse("was refused, and changed nothing", write);
         if (!others.isEmpty()) throw refuse("also changed " + join(others), write);
         if (emptiesOwn) throw refuse(describeEmptying(Set.of(file.application())), write);

@@ -205,7 +205,7 @@ public final class RepeatService {
             throw new AttuneException(
                     e.code(),
                     file
-                            + ": a person has aborted or rolled back these values, or replaced them in an emergency. To overrule that, use attune set or attune put.",
+                            + ": a person has stopped or undone these values, or replaced them in an emergency. To overrule that, use attune set or attune put.",
                     e);
         }
         var edit = new ChangeEdit(file.application(), file.cluster(), file.file(), next == null, merged.base, settings);

@@ -79,7 +79,7 @@ public final class UndoService {
         if (target.rollout() > 0)
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
-                    "Rollout " + target.rollout() + " is in progress, and aborting it needs no approval.");
+                    "Rollout " + target.rollout() + " is in progress, and stopping it needs no approval.");
         return undoer.submit(caller, environment, target, message);
     }
 

@@ -111,7 +111,8 @@ final class WriteFinder {
         AuditedWrite write = skipErased(whole);
         write.files().forEach(each -> caller.require(each.file(), Verb.READ));
         WriteResult result = results.read(write);
-        if (hasFailed(result)) throw refuse("This write was refused or rolled back, so there is nothing to undo.");
+        if (hasFailed(result))
+            throw refuse("This write was refused, stopped or already undone, so there is nothing to undo.");
 
         Optional<Change> change = AuditedWrite.readChange(view, environment, write.change());
         String author = change.map(Change::author).orElse(write.who());
@@ -131,7 +132,7 @@ final class WriteFinder {
                 .findMoves(view)
                 .or(() -> change.map(each -> UndoTarget.of(environment, each).moves()))
                 .orElseThrow(() -> refuse(
-                        "The releases of this write are not known (expected: a rollback to a release or a time)"));
+                        "The releases of this write are not known (expected: an undo back to a release or a time)"));
         if (moves.isEmpty()) throw refuse(explainIrreversible(write.files().get(0)));
 
         return new UndoTarget("write " + write.revision(), write.revision(), author, write.message(), moves, rollout);

@@ -62,7 +62,7 @@ final class WriteSummary {
 
     String report() {
         StringBuilder text = new StringBuilder(
-                "\n| cluster | released | refused | rolled back | unknown | busy | faults | violations |\n");
+                "\n| cluster | released | refused | undone | unknown | busy | faults | violations |\n");
         rows.forEach((name, row) -> {
             text.append("| ").append(name);
             for (Outcome each :

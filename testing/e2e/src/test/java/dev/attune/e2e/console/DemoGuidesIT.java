@@ -66,13 +66,13 @@ class DemoGuidesIT {
     void rolloutsGuide_hasItsOutcomes() throws Exception {
         follow(SET + "prices.discount-percent 15", "live on 3 of 3 instances");
         follow(SET + "prices.discount-percent 900", "Refused. Nothing was published");
-        follow(SET + "prices.currency CHF", "The release was rolled back");
+        follow(SET + "prices.currency CHF", "The write was undone");
         follow(
                 RELEASE + "prices.discount-percent=20 --strategy staged --stage 1:600 --stage 2:600",
                 "rollout 2 started");
         follow("attune rollout advance demo 2", "rollout 2");
         follow("attune rollout abort demo 2 -m 'The margin is too low'", "rollout 2");
-        follow("attune rollout watch demo 2", "rolled back at stage 2 (3 on the previous release)");
+        follow("attune rollout watch demo 2", "stopped at stage 2 (3 on the previous release)");
         follow(
                 RELEASE + "carrier.failing=0.5 --strategy staged --stage 1:180 --guard default --wait",
                 "more often than the margin allows");

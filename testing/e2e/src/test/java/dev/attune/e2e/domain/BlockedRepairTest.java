@@ -53,7 +53,7 @@ final class BlockedRepairTest extends VotingFixture {
         String command = template.replace("FILE", file).replace("ENV", environment);
 
         String failure = exits(1, command);
-        assertThat(failure).contains("rolled back", "2 of 3 applied it.", "--strategy immediate");
+        assertThat(failure).contains("was undone", "2 of 3 applied it.", "--strategy immediate");
         ok(command + " --strategy immediate"
                 + (failure.contains("--undo-rollback KEY") ? " --undo-rollback size" : ""));
 
@@ -70,7 +70,7 @@ final class BlockedRepairTest extends VotingFixture {
         String advised = exits(1, "rollback " + file + " -y").replaceAll("(?s).*?run 'attune ([^']*)'.*", "$1");
 
         assertThat(exits(0, advised + " -y --strategy immediate"))
-                .contains("rolled back 1 file", "rejected or failed on 1 of 3 instances", "disk is full");
+                .contains("undone in 1 file", "rejected or failed on 1 of 3 instances", "disk is full");
     }
 
     @Test

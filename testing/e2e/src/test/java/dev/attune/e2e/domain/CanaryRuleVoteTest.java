@@ -56,11 +56,11 @@ final class CanaryRuleVoteTest extends VotingFixture {
         Config east = connectIn("east", new SlowApplier());
         ok(set("-f 2.properties --label zone=east"));
 
-        assertThat(exits(1, set("-f 9.properties"))).contains("rolled back", "no connection left");
+        assertThat(exits(1, set("-f 9.properties"))).contains("was undone", "no connection left");
 
         assertThat(ok("canary list " + file)).contains("zone=east");
         await().forever().until(() -> readSize(east).equals("2"));
-        assertThat(exits(1, "rollback " + file + " -y")).contains("already rolled back");
+        assertThat(exits(1, "rollback " + file + " -y")).contains("nothing to undo");
     }
 
     @Test
@@ -84,7 +84,7 @@ final class CanaryRuleVoteTest extends VotingFixture {
         connectIn("west", new SlowApplier());
         ok(set("-f 9.properties --label zone=east"));
 
-        assertThat(exits(1, "canary release " + file + " trial")).contains("rolled back");
+        assertThat(exits(1, "canary release " + file + " trial")).contains("was undone");
 
         assertThat(ok("canary list " + file)).contains("zone=east");
         assertThat(ok("get " + file)).isEqualTo("size=1\n");

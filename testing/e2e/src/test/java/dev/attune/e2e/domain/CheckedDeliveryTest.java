@@ -114,7 +114,7 @@ final class CheckedDeliveryTest extends VotingFixture {
             }
         });
 
-        assertThat(exits(1, "set " + file + " size 9")).contains("rolled back", "orders/i2", "no connection left");
+        assertThat(exits(1, "set " + file + " size 9")).contains("was undone", "orders/i2", "no connection left");
 
         assertThat(ok("get " + file)).isEqualTo("size=1\n");
         await().until(() -> healthy.getString("size", "").equals("1"));
@@ -201,7 +201,7 @@ final class CheckedDeliveryTest extends VotingFixture {
         node.cli().run("", command.replace("FILE", file).split(" ", -1));
         assertThat(ok("get " + file).strip().replace('\n', ' ')).isEqualTo(content);
         assertThat(first.join().code()).isEqualTo(1);
-        assertThat(first.join().text()).contains("rolled back", "replaced it");
+        assertThat(first.join().text()).contains("was undone", "replaced it");
     }
 
     @Test
@@ -258,7 +258,7 @@ final class CheckedDeliveryTest extends VotingFixture {
         unblocked.countDown();
         connect("i1", new SlowApplier());
         write("source/app.properties", "size=9\n");
-        assertThat(exits(1, "apply " + environment + "/orders source")).contains("rolled back", "no connection left");
+        assertThat(exits(1, "apply " + environment + "/orders source")).contains("was undone", "no connection left");
         assertThat(changes(environment, "RELEASED")).isEmpty();
         assertThat(ok("get " + file)).isEqualTo("size=1\n");
     }

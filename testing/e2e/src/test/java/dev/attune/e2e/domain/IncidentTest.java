@@ -52,17 +52,17 @@ final class IncidentTest extends SharedNodeFixture {
                         "password, token (add --secrets)",
                         "--delete-new")
                 .doesNotContain("leaked", "sealed");
-        assertThat(ok("rollback a/shop" + to)).contains("rolled back 2 files");
+        assertThat(ok("rollback a/shop" + to)).contains("undone in 2 files");
         assertThat(ok("get a/shop/a.properties --reveal")).contains("size=1", "password=two", "token=fresh");
         assertThat(ok("get a/shop/nginx.conf")).isEqualTo("workers 1;\n");
-        assertThat(ok("rollback a/shop" + to)).contains("Nothing was rolled back");
-        assertThat(ok("rollback a/infra" + to)).contains("--shared", "Nothing was rolled back");
+        assertThat(ok("rollback a/shop" + to)).contains("Nothing was undone");
+        assertThat(ok("rollback a/infra" + to)).contains("--shared", "Nothing was undone");
 
-        assertThat(ok("rollback a/shop --shared --secrets --delete-new" + to)).contains("rolled back 3 files");
+        assertThat(ok("rollback a/shop --shared --secrets --delete-new" + to)).contains("undone in 3 files");
         assertThat(ok("get a/shop/a.properties --reveal")).contains("password=one");
         assertThat(ok("get a/infra/cache.properties")).isEqualTo("host=old\n");
         assertThat(ok("get a/shop/a.properties")).doesNotContain("leaked");
-        assertThat(ok("rollback a --keep-secrets" + to)).contains("a/pay/a.properties", "rolled back 1 file");
+        assertThat(ok("rollback a --keep-secrets" + to)).contains("a/pay/a.properties", "undone in 1 file");
         assertThat(ok("rollback a/pay" + to)).contains("as they were");
         exits(3, "rollback a/shpo" + to);
     }
@@ -125,7 +125,7 @@ final class IncidentTest extends SharedNodeFixture {
         ok("release moved --wait --set shop/db.properties:host=new --set shop/login.properties:password=moved");
 
         assertThat(exits(1, "rollback moved" + to)).contains("password", "--keep-secrets");
-        assertThat(ok("rollback moved --secrets" + to)).contains("rolled back 2 files", "changes a secret");
+        assertThat(ok("rollback moved --secrets" + to)).contains("undone in 2 files", "changes a secret");
         assertThat(ok("get moved/shop/login.properties --reveal")).contains("first");
     }
 
@@ -142,7 +142,7 @@ final class IncidentTest extends SharedNodeFixture {
         put("k/shop/.env", ok("get k/shop/.env").replace("SIZE=1", "SIZE=2"));
         put("k/shop/tls.key", "{secret}new4");
 
-        assertThat(ok("rollback k" + to)).contains("tls.key: the whole file", "rolled back 2 files");
+        assertThat(ok("rollback k" + to)).contains("tls.key: the whole file", "undone in 2 files");
         assertThat(ok("get k/shop/a.yaml --reveal")).contains("size: 1", "new1", "new2");
         assertThat(ok("get k/shop/.env --reveal")).contains("SIZE=1", "new3");
     }
@@ -212,7 +212,7 @@ final class IncidentTest extends SharedNodeFixture {
         String id = changes("d", "REVIEW").get(0);
         ok("change approve d " + id);
         ok("change release d " + id);
-        assertThat(node.refused("", "apply", "d/shop", "d")).contains("undo the rollback of size");
+        assertThat(node.refused("", "apply", "d/shop", "d")).contains("release the undone value of size");
 
         assertThat(refused(developer, "rollback d" + later)).contains("somebody else's rollback");
         ok("rollback d --emergency -m outage" + later);
@@ -228,7 +228,7 @@ final class IncidentTest extends SharedNodeFixture {
         ok("apply staging/shop e");
 
         assertThat(node.refused("", "apply", "e/shop", "e"))
-                .contains("undo the rollback of size", "--undo-rollback size");
+                .contains("release the undone value of size", "--undo-rollback size");
         assertThat(exits(1, "promote staging e")).contains("--undo-rollback size");
         ok("apply e/shop e --undo-rollback size");
         assertThat(ok("get e/shop/a.properties size")).isEqualTo("2\n");

@@ -185,7 +185,8 @@ final class ManualEditsTest extends SharedNodeFixture {
         write("stop/shop/default/more.yaml", "b: 1\n");
         write("stop/mail/default/app.yaml", "a: 2\n");
 
-        assertThat(exits(2, "apply stop stop")).contains("only the other applications", "undo the rollback of a");
+        assertThat(exits(2, "apply stop stop"))
+                .contains("only the other applications", "release the undone value of a");
 
         assertThat(ok("get stop/mail/app.yaml") + ok("get stop/shop/app.yaml")).isEqualTo("a: 2\na: 1\n");
         assertThat(ok("list stop/shop")).doesNotContain("more.yaml");

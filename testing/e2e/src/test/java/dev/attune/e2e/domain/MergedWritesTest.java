@@ -83,7 +83,7 @@ final class MergedWritesTest extends VotingFixture {
                         == 2);
         assertThat(ok("history " + file))
                 .containsOnlyOnce("pending")
-                .containsOnlyOnce("canary trial")
+                .containsOnlyOnce("canary rule trial")
                 .doesNotContain("merged with");
 
         end("advance");
@@ -187,9 +187,9 @@ final class MergedWritesTest extends VotingFixture {
 
         assertThat(ok(separate + " --emergency -m incident"))
                 .contains("a rollout in progress")
-                .doesNotContain("ends rollout", "ended rollout");
+                .doesNotContain("stops rollout", "ended rollout");
         assertThat(ok(overlapping + " --emergency -m incident"))
-                .contains("Also ends rollout 1", "ended rollout 1")
+                .contains("Also stops rollout 1", "ended rollout 1")
                 .doesNotContain("a rollout in progress");
     }
 

@@ -17,13 +17,13 @@ final class OutcomeWordsTest extends VotingFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 0, released", "bad, 1, refused", "9, 1, rolled back"})
+    @CsvSource({"2, 0, released", "bad, 1, refused", "9, 1, undone"})
     void set_namesItsOutcome(String value, int code, String word) {
         assertThat(exits(code, "set " + file + " size " + value)).containsIgnoringCase(word);
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 0, released", "bad, 8, refused", "9, 9, rolled back"})
+    @CsvSource({"2, 0, released", "bad, 8, refused", "9, 9, undone"})
     void rolloutOfAChange_hasOneWordEverywhere(String value, int code, String word) throws IOException {
         write(environment + "/app.properties", "size=" + value + "\n");
 

@@ -127,7 +127,7 @@ final class PromotedChangesTest extends SharedNodeFixture {
         promote(" prod");
         ok("rollback " + prod + "/a.yaml 1");
 
-        assertThat(refused(" prod")).contains("would undo the rollback");
+        assertThat(refused(" prod")).contains("would release the undone value");
         ok("set " + qa + "/a.yaml pool 12");
         promote(" prod");
 

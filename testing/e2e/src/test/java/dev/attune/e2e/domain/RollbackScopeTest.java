@@ -22,7 +22,7 @@ final class RollbackScopeTest extends VotingFixture {
 
         assertThat(refusal).contains("delete every file of b");
         assertThat(ok("get " + fileOf("a")) + ok("get " + fileOf("b"))).isEqualTo("size=1\nsize=1\n");
-        assertThat(ok(findAdvice(refusal, " --write"))).contains("rolled back 2 files");
+        assertThat(ok(findAdvice(refusal, " --write"))).contains("undone in 2 files");
     }
 
     @Test
@@ -66,7 +66,7 @@ final class RollbackScopeTest extends VotingFixture {
 
         String refusal = exits(1, "rollback " + file);
 
-        assertThat(refusal).contains("already rolled back");
+        assertThat(refusal).contains("was itself an undo");
         assertThat(ok(findAdvice(refusal, " --write"))).contains(writtenMeanwhile ? "debug -> info" : "log: info ->");
     }
 
@@ -84,7 +84,7 @@ final class RollbackScopeTest extends VotingFixture {
         String target = environment + "/orders/" + name;
         put(target, "size=2\n");
         ok("rollback " + target);
-        assertThat(exits(1, "rollback " + target)).contains("already rolled back");
+        assertThat(exits(1, "rollback " + target)).contains("nothing to undo");
     }
 
     @Test

@@ -81,7 +81,7 @@ final class SourceRolloutTest extends VotingFixture {
         abort();
         editOther("a=2\n");
 
-        assertThat(apply(2, "")).contains("stopped value of size", "aborted by", "--undo-rollback size");
+        assertThat(apply(2, "")).contains("stopped value of size", "stopped by", "--undo-rollback size");
         exits(9, "rollout watch " + environment + " 1");
         ok("set " + file + " size 11");
         edit("size=99\nlog=debug\n");

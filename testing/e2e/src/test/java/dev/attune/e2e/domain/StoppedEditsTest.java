@@ -44,7 +44,7 @@ final class StoppedEditsTest extends VotingFixture {
 
         assertThat(apply(2, amended, "")).contains("it adds `r[0].id=beta` (", "--undo-rollback r)");
         apply(2, amended, " --undo-rollback size");
-        assertThat(apply(0, amended, " --undo-rollback r")).contains("undoes the rollback of r");
+        assertThat(apply(0, amended, " --undo-rollback r")).contains("releases the undone value of r");
     }
 
     @Test
@@ -66,7 +66,7 @@ final class StoppedEditsTest extends VotingFixture {
         String asGuesser = " --token-file " + directory.resolve("guesser.token");
 
         assertThat(apply(2, "password={secret}harmful\nsize=2\n", ""))
-                .contains("rollback of password")
+                .contains("undone value of password")
                 .doesNotContain("harmful", "sealed");
         assertThat(apply(2, "password={secret}harmful\n", asGuesser))
                 .isEqualTo(apply(2, "password={secret}other\n", asGuesser));

@@ -222,7 +222,7 @@ final class UndoOneWriteTest extends VotingFixture {
         stage();
 
         assertThat(ok("rollback " + environment + time + " --dry-run")).contains("unchanged, but its rollout ends");
-        assertThat(ok("rollback " + file)).contains("size: 2 -> 1", "aborting rollout 1");
+        assertThat(ok("rollback " + file)).contains("size: 2 -> 1", "stopping rollout 1");
         exits(9, "rollout watch " + environment + " 1");
     }
 

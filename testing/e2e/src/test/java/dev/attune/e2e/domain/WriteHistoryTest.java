@@ -26,7 +26,7 @@ final class WriteHistoryTest extends VotingFixture {
 
         assertThat(history(""))
                 .containsSubsequence(
-                        "  rolled back  ",
+                        "  undone  ",
                         "size: 2 -> 9",
                         "no connection left",
                         "  refused  ",
@@ -37,7 +37,7 @@ final class WriteHistoryTest extends VotingFixture {
                         "orders/app.properties release 3",
                         "size: 1 -> 2",
                         "applied on 1 of 1 instances");
-        assertThat(ok("history " + file)).contains("rolled back").doesNotContain("aborted");
+        assertThat(ok("history " + file)).contains("undone").doesNotContain("aborted");
         ok("audit verify");
     }
 
@@ -54,7 +54,7 @@ final class WriteHistoryTest extends VotingFixture {
 
         assertThat(history(""))
                 .doesNotContain("in progress")
-                .containsSubsequence("  released  ", "-> 3", "  rolled back  ", "size: 1 -> 9", "replaced it");
+                .containsSubsequence("  released  ", "-> 3", "  undone  ", "size: 1 -> 9", "replaced it");
     }
 
     @Test

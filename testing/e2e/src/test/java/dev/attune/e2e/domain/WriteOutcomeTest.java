@@ -89,7 +89,7 @@ final class WriteOutcomeTest extends VotingFixture {
         successor.close();
         await().forever()
                 .until(() -> !ok("instances " + environment + "/orders").contains("i1"));
-        assertThat(exits(1, "set " + file + " size 9")).contains("just rolled back");
+        assertThat(exits(1, "set " + file + " size 9")).contains("just undone");
         assertThat(ok("set " + file + " size 2")).contains("not checked");
     }
 
@@ -126,7 +126,7 @@ final class WriteOutcomeTest extends VotingFixture {
         connect("i1", new SlowApplier());
 
         assertThat(releaseCanary("size=bad", 1, "")).contains("Nothing was published", "size must be a number");
-        assertThat(releaseCanary("size=9", 1, "")).contains("rolled back", "no connection left");
+        assertThat(releaseCanary("size=9", 1, "")).contains("was undone", "no connection left");
         assertThat(ok("get " + file)).isEqualTo("size=1\n");
         assertThat(releaseCanary("size=2", 0, "")).contains("applied on 1 of 1 instances");
         releaseCanary("size=bad", 0, " --force");
@@ -192,7 +192,7 @@ final class WriteOutcomeTest extends VotingFixture {
                 .until(() ->
                         node.cli().run("", "rollout", "show", environment, "1").code() == 0);
         unblocked.countDown();
-        assertThatThrownBy(patient::join).hasMessageContaining("rolled back");
+        assertThatThrownBy(patient::join).hasMessageContaining("was undone");
 
         unblocked = new CountDownLatch(1);
         assertThatThrownBy(publish(Duration.ofSeconds(15))::join)

@@ -211,7 +211,7 @@ final class AgentIT {
         var failed = attune.run("--timeout", "120", "set", "checked/exec/app.properties", "n", "boom");
 
         assertThat(failed.code()).as(failed.text()).isEqualTo(1);
-        assertThat(failed.text()).contains("rolled back", "exited with code 1");
+        assertThat(failed.text()).contains("was undone", "exited with code 1");
         assertThat(attune.runOrFail("get", "checked/exec/app.properties")).contains("n=2");
     }
 

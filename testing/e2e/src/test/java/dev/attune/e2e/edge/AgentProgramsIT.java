@@ -161,7 +161,7 @@ final class AgentProgramsIT {
         awaitInstances("turns", 2);
 
         assertThat(attune.run("set", "prod/turns/values.yaml", "status", "500").text())
-                .contains("is restarting or reloading turns/host", "rolled back", "the health command");
+                .contains("is restarting or reloading turns/host", "was undone", "the health command");
         assertThat(shell(
                                 directory,
                                 "grep -l '\" 500 ' " + homes.get(0) + "/var/log/nginx/access.log " + homes.get(1)

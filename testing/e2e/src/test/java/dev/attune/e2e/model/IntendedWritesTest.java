@@ -237,7 +237,7 @@ class IntendedWritesTest {
 
         assertThat(refused("apply prod source --intended")).contains("stopped value of status");
         assertThat(refused("apply prod source --strategy checked")).contains("stopped value of status");
-        assertThat(refused("repeat prod --rollout 1 --intended")).contains("a person has aborted or rolled back");
+        assertThat(refused("repeat prod --rollout 1 --intended")).contains("a person has stopped or undone");
     }
 
     @Test
@@ -248,8 +248,8 @@ class IntendedWritesTest {
         ok("repeat prod --rollout 1 --intended");
         ok("rollback prod --write " + readLastWrite().revision() + " -y");
 
-        assertThat(refused("apply prod source --intended")).contains("undo the rollback of status");
-        assertThat(refused("repeat prod --rollout 1 --intended")).contains("a person has aborted or rolled back");
+        assertThat(refused("apply prod source --intended")).contains("release the undone value of status");
+        assertThat(refused("repeat prod --rollout 1 --intended")).contains("a person has stopped or undone");
     }
 
     @Test

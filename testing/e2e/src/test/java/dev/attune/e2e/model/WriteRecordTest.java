@@ -200,7 +200,7 @@ class WriteRecordTest {
 
         assertThat(run("rollout show" + write).text()).contains("rollout 1", "test 1 on shop/", ": running");
         assertThat(run("rollout abort" + write).succeeded()).isTrue();
-        assertThat(run("rollout watch" + write).text()).contains("rolled back");
+        assertThat(run("rollout watch" + write).text()).contains(" stopped");
         assertThat(run("history" + write).text()).contains("stopped by ann").doesNotContain("mail/");
 
         send("PUT", SHOP, "status: 201");

@@ -124,7 +124,7 @@ final class ReleasedRolloutTest {
     void abort_undoesOnlyTheRollout() {
         ok("rollout abort prod 1");
 
-        assertThat(refused("rollout watch prod 1")).contains("rolled back");
+        assertThat(refused("rollout watch prod 1")).contains("rollout 1 stopped");
         awaitFleet("old", "old", 2);
     }
 

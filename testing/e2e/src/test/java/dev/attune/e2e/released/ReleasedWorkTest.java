@@ -64,9 +64,9 @@ final class ReleasedWorkTest {
         try (AttuneNode node = start("07348159", engine, replaysLog)) {
             InProcessCli cli = connect(node, "token");
 
-            assertThat(cli.ok("", "history", "safe", "--since", "100000h")).contains("rolled back");
+            assertThat(cli.ok("", "history", "safe", "--since", "100000h")).contains("  stopped  ");
             assertThat(cli.refused("", "rollout", "watch", "safe", "1")).contains("stopped on the canary");
-            assertThat(cli.ok("", "rollout", "abort", "safe", "2")).contains("rollout 2 rolling back: aborted");
+            assertThat(cli.ok("", "rollout", "abort", "safe", "2")).contains("rollout 2 stopping: stopped by");
             assertThat(cli.ok("", "get", "safe/orders/app.properties")).isEqualTo("size=1\n");
             assertThat(cli.ok("", "environment", "rules", "safe")).contains("protection");
             cli.ok("", "environment", "protect", "safe");

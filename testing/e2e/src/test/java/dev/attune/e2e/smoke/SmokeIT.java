@@ -62,7 +62,7 @@ final class SmokeIT {
                 assertThat(failToSet("prices.discount-percent", "95")).contains("Refused", "orders-1");
 
                 config.participate(new FailingParticipant());
-                assertThat(failToSet("greeting", FailingParticipant.GREETING)).contains("rolled back", "sdk-1");
+                assertThat(failToSet("greeting", FailingParticipant.GREETING)).contains("was undone", "sdk-1");
                 await().atMost(TIMEOUT)
                         .until(() -> orders.call("GET", "/greeting", "").equals("hello"));
 

@@ -83,7 +83,7 @@ final class FlagReadersIT {
             var stopped = attune.run(toFlags("on", "off"), "put", "prod/flags/flags.json", "-f", "-");
 
             assertThat(stopped.code()).as(stopped.toString()).isEqualTo(1);
-            assertThat(stopped.toString()).contains("stopped on the canary orders/o");
+            assertThat(stopped.toString()).contains("Stopped on the canary orders/o");
             assertThat(attune.ok("", "file", "impact", "prod/flags/flags.json")).contains("o0", "o1", "o2");
 
             attune.ok("", "set", "prod/cards/app.properties", "a", "2");

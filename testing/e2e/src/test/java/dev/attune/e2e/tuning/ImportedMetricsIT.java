@@ -86,7 +86,7 @@ final class ImportedMetricsIT {
         assertThat(attune.ok("", "set", FILE, "banner", "hello"))
                 .contains("testing on the canary shop/host")
                 .doesNotContain("could not judge");
-        assertThat(attune.refused("", "set", FILE, "status", "500")).contains("stopped on the canary shop/host");
+        assertThat(attune.refused("", "set", FILE, "status", "500")).contains("Stopped on the canary shop/host");
         assertThat(harmed).hasSizeBetween(1, INSTANCES - 1);
 
         prometheus.close();

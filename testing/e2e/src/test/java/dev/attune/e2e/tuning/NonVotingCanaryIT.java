@@ -105,8 +105,7 @@ final class NonVotingCanaryIT {
                 .doesNotContain("warning", "applied on");
         await().atMost(Duration.ofMinutes(1)).until(() -> listWithBanner("shop").size() == INSTANCES);
 
-        assertThat(attune.refused("", "set", file, "status", "500"))
-                .contains("was rolled back", "stopped on the canary shop/apollo:");
+        assertThat(attune.refused("", "set", file, "status", "500")).contains("Stopped on the canary shop/apollo:");
         assertThat(harmed).filteredOn(each -> each.application.equals("shop")).hasSize(1);
         assertThat(ok("get " + file)).contains("status=200");
     }
@@ -136,7 +135,7 @@ final class NonVotingCanaryIT {
                 "release prod --strategy staged --stage 1:8 --guard default --wait --set staged/application.properties:";
 
         assertThat(attune.refused("", (release + "status=500").split(" ")))
-                .contains("rolled back", "stopped on the canary staged/");
+                .contains("stopped on the canary staged/");
         assertThat(harmed).filteredOn(each -> each.application.equals("staged")).hasSize(1);
     }
 
@@ -169,7 +168,7 @@ final class NonVotingCanaryIT {
                         .containsExactlyInAnyOrder(immune, hurt));
 
         assertThat(attune.refused("", "set", file, "status." + hurt, "500"))
-                .contains("was rolled back", "stopped on the canar", hurt + "/");
+                .contains("Stopped on the canar", hurt + "/");
         assertThat(harmed).filteredOn(each -> each.application.equals(hurt)).hasSize(1);
     }
 

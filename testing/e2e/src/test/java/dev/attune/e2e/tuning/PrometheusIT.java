@@ -154,13 +154,13 @@ final class PrometheusIT {
                 .contains("parse error");
         assertThat(cli.run("", "set", FILE, "broken", "limit").code()).isZero();
         assertThat(cli.run("", "set", FILE, "broken", "true").text())
-                .contains("in its second test too", "guard errors: the query returned 0.5");
+                .contains("second test: ", "Stopped on the canary", "guard errors: the query returned 0.5");
 
         // Alertmanager has never sent these alerts, and the first never gets past pending.
         protect(cli, "--remove-guard", "errors", "--guard", "failing=alert:Failing", "--guard", "old=alert:Unrouted");
         terminal.until(() -> protect(cli).text().contains("the test and the bake time"));
         assertThat(cli.run("", "set", FILE, "broken=true", "other=1").text())
-                .contains("in its second test too", "the alert Failing is pending");
+                .contains("second test: ", "Stopped on the canary", "the alert Failing is pending");
 
         protect(cli, "--remove-guard", "failing", "--guard", "lag=promql:replica_lag > 30");
         assertThat(cli.run("", "set", FILE, "broken", "later").text())

@@ -79,7 +79,7 @@ final class ProtectedEnvironmentIT {
         String file = awaitBusy("redirecting");
 
         String output = attune.refused("", "set", file, "status", "302");
-        assertThat(output).contains(STAGE, "was rolled back", "stopped on the canary redirecting/");
+        assertThat(output).contains(STAGE, "Stopped on the canary redirecting/");
         assertThat(harmed).filteredOn(each -> each.startsWith("redirecting/")).hasSize(1);
         assertThat(ok("get " + file)).contains("status=200");
 
@@ -98,7 +98,7 @@ final class ProtectedEnvironmentIT {
 
         assertThat(attune.refused(
                         "status=302\nbanner=welcome\nfeature=true\n", "canary", "set", file, "trial", "-f", "-"))
-                .contains(STAGE, "was rolled back", "stopped on the canary ruled/");
+                .contains(STAGE, "Stopped on the canary ruled/");
         assertThat(harmed).filteredOn(each -> each.startsWith("ruled/")).hasSize(1);
         assertThat(ok("canary list " + file)).doesNotContain("trial");
 
@@ -115,7 +115,7 @@ final class ProtectedEnvironmentIT {
         String set = "canary set " + file + " trial ";
         attune.ok("status=500\nbanner=welcome\nfeature=true\n", (set + "-f - --label name=none").split(" "));
 
-        assertThat(attune.refused("", (set + "--label name=i1").split(" "))).contains(STAGE, "was rolled back");
+        assertThat(attune.refused("", (set + "--label name=i1").split(" "))).contains(STAGE, "Stopped on the canary");
 
         assertThat(ok("canary list " + file)).contains("name=none");
         assertThat(attune.ok("status=200\nbanner=hello\nfeature=true\n", (set + "-f - --label name=i2").split(" ")))
@@ -157,7 +157,7 @@ final class ProtectedEnvironmentIT {
 
         String output = attune.refused("", "set", file, "banner", "hello");
 
-        assertThat(output).contains("was rolled back", "no connection", "To test it again");
+        assertThat(output).contains("The write was stopped", "no connection", "To test it again");
         String advice = StoredReasons.findRepeatCommand(output.strip()).orElseThrow();
         assertThat(ok(advice.substring("attune ".length()))).contains(STAGE);
         assertThat(ok("get " + file)).contains("banner=hello");
@@ -233,7 +233,7 @@ final class ProtectedEnvironmentIT {
         ProcessResult harmful = attune.run("", "set", file, "status", "500");
 
         assertThat(harmless.get().code()).as(harmless.get().text()).isZero();
-        assertThat(harmful.text()).contains("stopped on the canary").doesNotContain("--intended");
+        assertThat(harmful.text()).contains("Stopped on the canary").doesNotContain("--intended");
         assertThat(ok("get " + file)).contains("banner=hello", "status=200");
         assertThat(harmed).filteredOn(each -> each.startsWith("shared/")).hasSize(1);
     }

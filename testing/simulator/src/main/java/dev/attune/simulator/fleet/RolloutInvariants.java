@@ -122,10 +122,7 @@ final class RolloutInvariants {
         if (next.kind() == RolloutKind.PROTECTED_WRITE) judgeProtected(former, next);
         if (next.phase() == Phase.ROLLING_BACK) undone(former, next);
         if (next.phase() == Phase.ABORTING)
-            reach.mark(
-                    next.reason().startsWith("aborted")
-                            ? RolloutMarker.ABORTED_BY_COMMAND
-                            : RolloutMarker.ABORTED_BY_REFUSAL);
+            reach.mark(next.isStopped() ? RolloutMarker.ABORTED_BY_COMMAND : RolloutMarker.ABORTED_BY_REFUSAL);
         if (next.phase().isEnd() && former.phase() != Phase.QUEUED) ended(next, counts);
     }
 

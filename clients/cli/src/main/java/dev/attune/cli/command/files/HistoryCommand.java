@@ -5,6 +5,7 @@ import dev.attune.api.files.ReleaseList;
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.cli.api.ApiClient;
 import dev.attune.cli.api.ApiPath;
+import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.FileAddress;
 import dev.attune.cli.command.support.FileApi;
@@ -195,11 +196,11 @@ public final class HistoryCommand extends BaseCommand {
     /** Returns whether a release is current or serves a canary (gray) rule, or else how it ended. */
     private static String state(ReleaseList.Entry entry, @Nullable Long current) {
         if (current != null && entry.info().release() == current) return "current";
-        if (entry.rule() != null) return "canary " + entry.rule();
+        if (entry.rule() != null) return "canary rule " + entry.rule();
         if ("released".equals(entry.outcome())) return "";
-        if (entry.result() != null) return entry.result().replace('-', ' ');
+        if (entry.result() != null) return ApiWords.outcome(entry.result(), entry.stopped());
         return entry.gray() && !"pending".equals(entry.outcome())
-                ? "canary (ended)"
+                ? "canary rule (ended)"
                 : Objects.requireNonNullElse(entry.outcome(), "");
     }
 }

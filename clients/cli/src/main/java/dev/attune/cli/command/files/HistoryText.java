@@ -5,6 +5,7 @@ import dev.attune.api.apply.DriftResponse;
 import dev.attune.api.files.DiffResponse;
 import dev.attune.api.overview.BakeInfo;
 import dev.attune.api.overview.HistoryPage;
+import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.CourseText;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.SafeText;
@@ -53,7 +54,7 @@ final class HistoryText {
         HistoryPage.Result result = write.result();
         List<String> lines = new ArrayList<>();
         lines.add(TimeFormatter.show(write.time()) + "  write " + write.revision() + "  "
-                + result.outcome().replace('-', ' ') + "  " + write.author()
+                + ApiWords.outcome(result.outcome(), result.stopped()) + "  " + write.author()
                 + describeOrigin(write)
                 + write.message()
                         .lines()
@@ -75,7 +76,10 @@ final class HistoryText {
                 .forEach(each -> lines.add("  " + TimeFormatter.localizeMessage(each)));
         if (result.importers() != null)
             lines.add("  imported by " + describeImporters(result.importers(), result.moreImporters() != null));
-        lines.addAll(CourseText.describe(write.course()));
+        // The reason of a stop by command names the person too.
+        CourseText.describe(write.course()).stream()
+                .filter(each -> !("  " + result.reason()).startsWith(each))
+                .forEach(lines::add);
         if (result.delivery() != null) lines.add("  " + result.delivery());
         if (result.reason() != null) lines.add("  " + result.reason());
         lines.addAll(describeBake(ApiValues.orEmpty(write.bake())));
@@ -127,6 +131,7 @@ final class HistoryText {
         String rule = "canary rule " + file.rule();
         return switch (file.action()) {
             case "release" -> release;
+            case "rollback" -> release + " (undo)";
             case "restart" -> "restart of " + file.application();
             case "delete" -> name + " (deletion)";
             case "canary-set" -> release + " (only for " + rule + ")";

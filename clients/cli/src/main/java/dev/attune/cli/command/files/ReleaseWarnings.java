@@ -78,7 +78,7 @@ final class ReleaseWarnings {
                         "attune: release " + release
                                 + " is still published. New and restarted instances load it, and fail to start if it is invalid.");
         context.terminal()
-                .say("attune: to roll back, find the last good release with 'attune history " + address
+                .say("attune: to undo it, find the last good release with 'attune history " + address
                         + "' and run 'attune rollback " + address + " RELEASE'.");
         return rejected == all ? 1 : 0;
     }

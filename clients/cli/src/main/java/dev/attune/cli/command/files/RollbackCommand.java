@@ -74,7 +74,7 @@ public final class RollbackCommand extends BaseCommand {
     @Option(names = "--delete-new", description = "With --to, also delete the files that were created since.")
     boolean deleteNew;
 
-    @Option(names = "--force", description = "Roll back even if an imported file was deleted.")
+    @Option(names = "--force", description = "Undo even if an imported file was deleted.")
     boolean force;
 
     @Mixin
@@ -129,7 +129,7 @@ public final class RollbackCommand extends BaseCommand {
         TimeArguments times = TimeArguments.of(context);
         Instant time = times.readPast("--to", text);
         RollbackRunner runner = new RollbackRunner(context, options, names[0]);
-        context.terminal().say("Rollback of " + address + " to " + times.describe(time));
+        context.terminal().say("Undo of " + address + " back to " + times.describe(time));
         return runner.goBack(path -> path.query("to", time.toString())
                 .queryUnlessEmpty("app", names.length == 2 ? names[1] : "")
                 .flag("shared", shared)
@@ -153,9 +153,8 @@ public final class RollbackCommand extends BaseCommand {
                 .rollback(file, target, options.message.text(), force);
         context.answer(
                 release.json(),
-                () -> "rolled back " + FileAddress.show(file) + " to release " + target + " as release "
-                        + release.body().info().release() + " at revision "
-                        + release.body().info().revision());
+                () -> "undone: " + FileAddress.show(file) + " has release " + target + " again, as release "
+                        + release.body().info().release());
         return ReleaseWarnings.of(context, client, file, release.body());
     }
 }

@@ -5,6 +5,7 @@ import static java.util.Map.entry;
 import dev.attune.api.rollouts.RolloutInfo;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Translates the constants of the API into the words of the manual and the console. */
 public final class ApiWords {
@@ -20,6 +21,8 @@ public final class ApiWords {
             entry("COMMITTED", "released"),
             entry("ABORTING", "stopping"),
             entry("ABORTED", "refused"),
+            entry("ROLLING_BACK", "undoing"),
+            entry("ROLLED_BACK", "undone"),
             // Instances
             entry("OFFERED", "pending"),
             entry("ACCEPTED", "validated"),
@@ -44,7 +47,14 @@ public final class ApiWords {
         RolloutInfo.Restart restart = rollout.plan().restart();
         if (restart != null && restart.pendingOnly() && rollout.progress().ended())
             return phase.equals("COMMITTED") ? "completed" : "failed";
+        if (rollout.progress().stopped() != null) return rollout.progress().ended() ? "stopped" : "stopping";
         return state(phase);
+    }
+
+    /** Returns the word for the outcome of a write in the history. */
+    public static String outcome(String name, @Nullable Boolean stopped) {
+        if (stopped != null) return "stopped";
+        return name.equals("rolled-back") ? "undone" : name.replace('-', ' ');
     }
 
     /** Returns an error message of the API with local times, preceded by the outcome if it reports a refused write. */

@@ -64,7 +64,7 @@ public final class RollbackPlanText {
     }
 
     private static String describeEnded(long rollout) {
-        return "Also ends rollout " + rollout + ", and rolls it back in all its files";
+        return "Also stops rollout " + rollout + ", in all its files";
     }
 
     private static String describeMove(RollbackPlan.File file) {

@@ -55,7 +55,7 @@ public final class RollbackRunner {
                     .say(
                             plan.kept().isEmpty() && plan.unreadable().isEmpty()
                                     ? "The files are as they were at that time."
-                                    : "Nothing was rolled back.");
+                                    : "Nothing was undone.");
             return 0;
         }
 
@@ -63,7 +63,9 @@ public final class RollbackRunner {
         if (options.request.isGiven()) plan.endedRollouts().forEach(each -> warnOfRollout(each.toString()));
         ApiPath reviewed = path.query("digest", plan.digest());
         OptionalInt code = endWithoutRelease(
-                reviewed, plan.restriction(), "Roll back " + count(plan.files().size()) + "?");
+                reviewed,
+                plan.restriction(),
+                "Undo the changes of " + count(plan.files().size()) + "?");
         if (code.isPresent()) return code.getAsInt();
 
         ApiResponse<ChangeInfo> done = client.call(toRelease(reviewed), ChangeInfo.class);
@@ -96,11 +98,11 @@ public final class RollbackRunner {
         context.answer(
                 done.json(),
                 () -> rollout == null
-                        ? "rolled back the canary rule"
+                        ? "undone in the canary rule"
                                 + client.delivery()
                                         .map(applied -> "; " + applied)
                                         .orElse("")
-                        : "aborting rollout " + rollout + ". To follow it, run: attune rollout watch " + environment
+                        : "stopping rollout " + rollout + ". To follow it, run: attune rollout watch " + environment
                                 + " " + (plan.write() == null ? rollout : "--write " + plan.write()));
         return 0;
     }
@@ -108,7 +110,7 @@ public final class RollbackRunner {
     private static String describe(UndoPlan plan) {
         return SafeText.line("Undo of " + (plan.write() == null ? "a change" : "write " + plan.write()) + " by "
                 + plan.author()
-                + (plan.abortedRollout() == null ? "" : " (aborts rollout " + plan.abortedRollout() + ")")
+                + (plan.abortedRollout() == null ? "" : " (stops rollout " + plan.abortedRollout() + ")")
                 + plan.message()
                         .lines()
                         .findFirst()
@@ -156,7 +158,7 @@ public final class RollbackRunner {
 
     private int report(JsonNode json, ChangeInfo change) throws InterruptedException {
         int files = change.edits().size();
-        context.answer(json, () -> "rolled back " + count(files) + " as change " + change.id());
+        context.answer(json, () -> "undone in " + count(files));
         new KeyStatusReport(client)
                 .describeChange(environment, change.id(), files)
                 .forEach(context.terminal()::say);

@@ -17,8 +17,9 @@ public final class TimeFormatter {
     private static final Pattern IN_SENTENCE = Pattern.compile("(?<=^|until |since )" + UTC_TIME);
     // A tuning decision starts with its time, its policy and the policy's version.
     private static final Pattern IN_MESSAGE = Pattern.compile(
-            "(?<=Roll back to |frozen until |freeze until |approved for |token expired at |data only since )" + UTC_TIME
-                    + "|(?<=, written by .{1,256} at )" + UTC_TIME + "|" + UTC_TIME + "(?= \\S+ r\\d+-\\p{XDigit}+ )");
+            "(?<=Roll back to |Undo back to |frozen until |freeze until |approved for |token expired at |data only since )"
+                    + UTC_TIME + "|(?<=, written by .{1,256} at )" + UTC_TIME + "|" + UTC_TIME
+                    + "(?= \\S+ r\\d+-\\p{XDigit}+ )");
 
     private TimeFormatter() {}
 

@@ -31,7 +31,9 @@ public final class WriteLookup {
         if (rollout != null) return rollout;
         throw new AttuneException(
                 ErrorCode.NOT_FOUND,
-                "Write " + number + " is " + write.result().outcome().replace('-', ' ')
+                "Write " + number + " is "
+                        + ApiWords.outcome(
+                                write.result().outcome(), write.result().stopped())
                         + ", and has no rollout. To see it, run: attune history " + environment + " --write " + number);
     }
 }

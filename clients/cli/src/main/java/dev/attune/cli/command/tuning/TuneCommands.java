@@ -325,7 +325,7 @@ public final class TuneCommands {
             if (rollout > 0) return "done: rollout " + rollout + " releases it";
             if (done.needed() != null && done.approvals() != null && done.needed() > done.approvals())
                 return done.approvals() + " of " + done.needed() + " approvals";
-            return word.equals("revert") ? "its rollout is rolling back" : "done";
+            return word.equals("revert") ? "its rollout is stopping" : "done";
         }
     }
 }

@@ -259,8 +259,8 @@ final class DecisionWriter {
                 || !at.snapshot().pinned(id, key, now).isEmpty();
         // A kill switch or a pin also prevents a rollback. A rollout of the key replaces the value anyway.
         if (forbidden || services.findHolder(at.view(), file.file(), key) != 0) return;
-        String sentence = id.name() + " takes " + key + " back from " + value + " to " + watched.before() + ", as "
-                + judgement.reason() + ".";
+        String sentence = id.name() + " undoes its change of " + key + ", from " + value + " to " + watched.before()
+                + ", as " + judgement.reason() + ".";
         changes.revert(
                 new KeyChange(watched.decisions(), file, key, value, watched.before(), sentence), at.notInEffect());
         services.metrics().reverted(id);

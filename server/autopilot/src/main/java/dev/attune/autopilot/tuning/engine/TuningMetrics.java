@@ -62,14 +62,14 @@ public final class TuningMetrics {
         return policies.computeIfAbsent(id, none -> new OfPolicy());
     }
 
-    /** Returns how many changes of policies this node rolled back. */
+    /** Returns how many changes of policies this node undid. */
     public synchronized long reverts() {
         return reverts;
     }
 
     /** Writes all metrics. */
     public synchronized void writeTo(MetricsText out) {
-        out.counter("attune_tuning_reverts_total", "Changes of policies that this node rolled back", reverts);
+        out.counter("attune_tuning_reverts_total", "Changes of policies that this node undid", reverts);
         var all = out.family(
                 "attune_tuning_decisions_total",
                 "counter",
@@ -80,8 +80,7 @@ public final class TuningMetrics {
         policies.forEach((id, policy) -> policy.decisions.forEach(
                 (code, count) -> each.sample(labels(id) + "," + MetricsText.label("code", code), count)));
         write(
-                out.family(
-                        "attune_tuning_policy_reverts_total", "counter", "Changes of one policy that were rolled back"),
+                out.family("attune_tuning_policy_reverts_total", "counter", "Changes of one policy that were undone"),
                 policy -> policy.reverts);
         write(
                 out.family("attune_tuning_policy_tripped", "gauge", "1 while a safety check has stopped the policy"),

@@ -152,7 +152,7 @@ public final class DecisionService {
                 || shown.outcomes().stream().anyMatch(each -> each.what() == OutcomeEntry.What.APPROVED);
         if (!made || said.from().equals(said.to()))
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "Decision " + number + " changed nothing.");
-        String sentence = who + " takes " + said.key() + " back from " + said.to() + " to " + said.from()
+        String sentence = who + " undoes the change of " + said.key() + ", from " + said.to() + " to " + said.from()
                 + (reason.isEmpty() ? "." : ", as " + reason + ".");
         TargetFile file = views.file(at);
         requireValue(file, said.key(), said.to(), "; set it by hand");

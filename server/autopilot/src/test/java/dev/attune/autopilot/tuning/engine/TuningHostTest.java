@@ -309,7 +309,7 @@ class TuningHostTest {
                 bed.views.decision(TuningFixture.QUEUE, firstChange().number());
         assertThat(shown.outcomes().get(0).what()).isEqualTo(OutcomeEntry.What.REVERTED);
         assertThat(shown.outcomes().get(0).sentence())
-                .contains("takes queue.size back from 128 to 256", "errors, past the absolute limit");
+                .contains("undoes its change of queue.size, from 128 to 256", "errors, past the absolute limit");
         assertThat(bed.services.metrics().reverts()).isEqualTo(1);
     }
 

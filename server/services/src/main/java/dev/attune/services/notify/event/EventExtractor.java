@@ -31,7 +31,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -135,7 +134,7 @@ public final class EventExtractor {
         Map<String, String> labels = Map.of("author", author);
         Notification notification =
                 create(EventType.RELEASE, scope, author + (onlyDeletes ? " deleted " : " released ") + names, labels);
-        Notification asRollback = create(EventType.RELEASE, scope, author + " rolled back " + names, labels);
+        Notification asRollback = create(EventType.RELEASE, scope, author + " undid a write: " + names, labels);
 
         // After a rollback to an older release, the message of that release does not explain the event.
         found.add(moves.stream()
@@ -148,8 +147,7 @@ public final class EventExtractor {
 
     private static String describe(ReleasedFile file) {
         if (file.after() == 0) return file.file() + " (deleted)";
-        return file.file() + (file.after() < file.before() ? " (rolled back to release " : " (release ") + file.after()
-                + ")";
+        return file.file() + (file.after() < file.before() ? " (back at release " : " (release ") + file.after() + ")";
     }
 
     private void readChange(String environment, Change change, Optional<Change> previous) {
@@ -266,7 +264,7 @@ public final class EventExtractor {
         String author = rollout.plan().author();
         String outcome = rollout.phase().name();
         String summary = "Rollout " + rollout.number() + " by " + author + " was "
-                + outcome.toLowerCase(Locale.ROOT).replace('_', ' ') + ": "
+                + rollout.describeOutcome() + ": "
                 + join(scope.files.stream().map(ReleasedFile::file).toList());
         Map<String, String> labels =
                 Map.of("author", author, "rollout", Long.toString(rollout.number()), "outcome", outcome);

@@ -31,7 +31,7 @@ public final class WaitingRollout {
                         "rollout-paused",
                         address,
                         "Rollout " + address + " waits for a person: " + StoredReasons.withoutQuote(rollout.reason()),
-                        "Continue or abort it. For details: attune rollout show " + rollout.environment() + " "
+                        "Continue or stop it. For details: attune rollout show " + rollout.environment() + " "
                                 + rollout.number()));
     }
 }

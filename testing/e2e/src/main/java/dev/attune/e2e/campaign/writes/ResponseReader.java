@@ -40,7 +40,7 @@ final class ResponseReader {
             case "FAILED_PRECONDITION" -> {
                 if (detail.contains("while this write waited")) yield Outcome.BUSY;
                 if (detail.startsWith("Nothing was published")) yield Outcome.REFUSED;
-                yield detail.contains("was rolled back") || detail.contains("replaced")
+                yield detail.startsWith("The write was") || detail.startsWith("Stopped ") || detail.contains("replaced")
                         ? Outcome.ROLLED_BACK
                         : Outcome.BUSY;
             }

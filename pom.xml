@@ -468,7 +468,7 @@
       </build>
     </profile>
     <profile>
-      <!-- The class path of the compiler checks, which .ci/run loads once for all modules. -->
+      <!-- The class path of the compiler checks, which .ci/phase loads once for all modules. -->
       <id>compiler-checks</id>
       <dependencies>
         <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></dependency>

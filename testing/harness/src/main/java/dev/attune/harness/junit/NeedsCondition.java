@@ -25,7 +25,7 @@ final class NeedsCondition implements ExecutionCondition {
         }
         String reason = String.join("; ", problems);
         if (fullRun) {
-            throw new IllegalStateException(reason + ". The full run skips no test; .ci/run installs the tools.");
+            throw new IllegalStateException(reason + ". The full run skips no test; .ci/install installs the tools.");
         }
         return ConditionEvaluationResult.disabled(reason);
     }

@@ -3,7 +3,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <parent>
-    <groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>3.5.16</version>
+    <groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>dev.attune</groupId>
@@ -11,7 +11,7 @@
   <properties><outputDirectory>${project.build.directory}/spring-server</outputDirectory></properties>
   <dependencies>
     <dependency>
-      <groupId>org.springframework.cloud</groupId><artifactId>spring-cloud-config-server</artifactId><version>4.3.0</version>
+      <groupId>org.springframework.cloud</groupId><artifactId>spring-cloud-config-server</artifactId><version>5.1.1</version>
     </dependency>
   </dependencies>
   <build><defaultGoal>dependency:copy-dependencies</defaultGoal></build>

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** etcd by jetcd. */
-sealed class EtcdPeer implements Peer permits EtcdReleasePeer {
+sealed class EtcdPeer implements Peer permits EtcdReleasePeer, EtcdVotePeer {
     private final Client client;
 
     EtcdPeer(List<String> endpoints) {

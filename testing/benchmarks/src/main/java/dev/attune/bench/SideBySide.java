@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -70,8 +72,9 @@ public final class SideBySide implements Callable<Integer> {
             split = ",",
             defaultValue = "attune,etcd,zookeeper",
             description =
-                    "Of attune, attune-paxos, attune-as-etcd, attune-earlier, attune-earlier-paxos, etcd, etcd-equal, zookeeper and dogma."
+                    "Of attune, attune-paxos, attune-as-etcd, attune-earlier, attune-earlier-paxos, etcd, etcd-equal, etcd-vote, zookeeper and dogma."
                             + " etcd-equal publishes a file with Attune's three records, in one conditional transaction."
+                            + " etcd-vote waits for the votes and receipts of a key's watchers."
                             + " Default: ${DEFAULT-VALUE}")
     private List<String> systems = new ArrayList<>();
 
@@ -151,6 +154,10 @@ public final class SideBySide implements Callable<Integer> {
         return switch (system) {
             case "etcd" -> new Contender.Etcd(system, etcd, EtcdPeer::new);
             case "etcd-equal" -> new Contender.Etcd(system, etcd, EtcdReleasePeer::new);
+            case "etcd-vote" -> {
+                Map<String, Integer> voters = new ConcurrentHashMap<>();
+                yield new Contender.Etcd(system, etcd, endpoints -> new EtcdVotePeer(endpoints, voters));
+            }
             case "zookeeper" -> new Contender.ZooKeeper(System.getProperty("java.class.path"));
             case "dogma" -> DogmaContender.compile(home.resolve("testing/benchmarks"), work);
             case "attune", "attune-earlier" -> Contender.Attune.launched(system, launcher, List.of(), work);

@@ -41,6 +41,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs an {@link InstanceQuery} on every node that serves instances. A node evaluates the query in slices, which limits the size of a message and
  * the time on a worker thread. Thread-safe; never blocks.
+ *
+ * <p>A status stays in its node's memory. If it were replicated, one release to 100,000 instances would cause as many writes on every
+ * node. A leader that held them all would have to collect them again after each failover.
  */
 public final class InstanceDirectory {
     static final int SLICE_INSTANCES = 10_000;

@@ -252,7 +252,7 @@ export interface components {
             digest?: string;
             /** @description True if it conflicts with a newer release; otherwise absent. */
             outdated?: boolean;
-            /** @description The author of the rollback that has undone it; otherwise absent. */
+            /** @description Who has undone it; otherwise absent. */
             undoneBy?: string;
             /** @description refused, rolled-back or not-released, if an approved change was not released. The note says why. */
             failure?: string;
@@ -281,7 +281,7 @@ export interface components {
             digest?: string;
             /** @description True if it conflicts with a newer release; otherwise absent. */
             outdated?: boolean;
-            /** @description The author of the rollback that has undone it; otherwise absent. */
+            /** @description Who has undone it; otherwise absent. */
             undoneBy?: string;
             /** @description refused, rolled-back or not-released, if an approved change was not released. The note says why. */
             failure?: string;
@@ -340,11 +340,11 @@ export interface components {
             plaintext?: boolean;
             /** @description Makes the content that of a canary rule. */
             canary?: components["schemas"]["ChangeRequestCanary"];
-            /** @description True if this is a rollback, which apply and promote must not undo. */
+            /** @description True if this is an undo, which apply and promote must not reverse. */
             rollback?: boolean;
             /**
              * Format: int64
-             * @description The release that a rollback returns to. The history marks the later writes as undone.
+             * @description The release that an undo returns to. The history marks the later writes as undone.
              */
             restores?: number;
             /** @description The keys whose values become the declared ones even if a tuning policy has set them already. */
@@ -1186,7 +1186,7 @@ export interface components {
             origin?: string;
             /** @description The keys with an emergency release that apply and promote do not undo. */
             emergencyKeys: string[];
-            /** @description The keys with a rollback that apply and promote do not undo. */
+            /** @description The undone keys, whose values apply and promote do not release again. */
             rollbackKeys?: string[];
         };
         FlagDraftRequest: {
@@ -2098,7 +2098,7 @@ export interface components {
             digest?: string;
             /** @description True if it conflicts with a newer release; otherwise absent. */
             outdated?: boolean;
-            /** @description The author of the rollback that has undone it; otherwise absent. */
+            /** @description Who has undone it; otherwise absent. */
             undoneBy?: string;
             /** @description refused, rolled-back or not-released, if an approved change was not released. The note says why. */
             failure?: string;
@@ -2523,13 +2523,13 @@ export interface components {
             kept: components["schemas"]["RollbackPlanKept"][];
             /** @description The changed imports that stay, because the caller may not read them. */
             unreadable: string[];
-            /** @description The rollouts that overlap with the rollback. It ends them, or is refused. */
+            /** @description The rollouts that overlap with the undo. It stops them, or is refused. */
             endedRollouts: number[];
-            /** @description Identifies the changes, so that the rollback can require them. */
+            /** @description Identifies the changes, so that the undo can require them. */
             digest: string;
             /** @description Why it takes an approval or an emergency; absent if it does not. */
             restriction?: string;
-            /** @description The secrets that changed together with other keys. The rollback then needs keepSecrets or secrets. */
+            /** @description The secrets that changed together with other keys. The undo then needs keepSecrets or secrets. */
             undecidedSecrets?: components["schemas"]["RollbackPlanKept"][];
         };
         RollbackPlanFile: {
@@ -3010,7 +3010,7 @@ export interface components {
             };
             /**
              * Format: int64
-             * @description The release to roll back to.
+             * @description The release to go back to.
              */
             release?: number;
             delete?: boolean;
@@ -3074,7 +3074,7 @@ export interface components {
             policy?: string;
             /** Format: int64 */
             decision?: number;
-            /** @description When a promoted canary release was written. The entry has the time of the promotion. */
+            /** @description When the release of a promoted canary rule was written. The entry has the time of the promotion. */
             canarySince?: string;
             /** @description True for an emergency release; otherwise absent. */
             emergency?: boolean;
@@ -3256,7 +3256,7 @@ export interface components {
             files: components["schemas"]["RollbackPlanFile"][];
             /**
              * Format: int64
-             * @description Present if the write is still rolling out, so that the undo aborts it.
+             * @description Present if the write is still rolling out, so that the undo stops it.
              */
             abortedRollout?: number;
             /** @description Other rollouts of the same keys. The undo ends them, or is refused. */

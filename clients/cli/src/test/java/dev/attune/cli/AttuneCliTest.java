@@ -101,7 +101,7 @@ final class AttuneCliTest {
         int exit = run("a=1\n", "put", "prod/orders/app.properties", "-m", "why not", "--if-release", "2");
 
         assertThat(exit).isZero();
-        assertThat(out()).isEqualTo("released prod/orders/app.properties as release 3 at revision 17\n");
+        assertThat(out()).isEqualTo("released prod/orders/app.properties as release 3\n");
         Seen put = seen.get(0);
         assertThat(put.call())
                 .isEqualTo("PUT /api/v1/envs/prod/apps/orders/files/app.properties?cluster=default&message=why%20not");
@@ -548,12 +548,22 @@ final class AttuneCliTest {
     }
 
     @Test
-    void help_beginsWithTheEverydayCommands() {
+    void help_beginsWithTheCommandsOfAFirstWeek() {
         run("", "--help");
 
         assertThat(out())
                 .containsSubsequence(
-                        "Everyday commands:\n  set ", "\n  apply ", "\n  history ", "\n  rollback ", "\nFiles:");
+                        "Start with these:\n  put ",
+                        "\n  get ",
+                        "\n  set ",
+                        "\n  apply ",
+                        "\n  instances ",
+                        "\n  history ",
+                        "\n  rollback ",
+                        "\n  environment ",
+                        "\n  token ",
+                        "\n  console ",
+                        "\nFiles:");
     }
 
     @ParameterizedTest

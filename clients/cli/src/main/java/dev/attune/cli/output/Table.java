@@ -42,6 +42,18 @@ public final class Table {
         return this;
     }
 
+    /** Removes a column if each of its cells has this value. Add all rows first. */
+    public Table omitIfAll(String heading, String value) {
+        int column = rows.getFirst().indexOf(heading);
+        if (rows.stream().skip(1).allMatch(row -> row.get(column).equals(value)))
+            rows.replaceAll(row -> {
+                List<String> rest = new ArrayList<>(row);
+                rest.remove(column);
+                return rest;
+            });
+        return this;
+    }
+
     /** Returns whether the table has only its headings. */
     public boolean isEmpty() {
         return rows.size() == 1;

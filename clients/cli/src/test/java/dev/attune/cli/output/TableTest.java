@@ -14,6 +14,13 @@ final class TableTest {
     }
 
     @Test
+    void columnWithOnlyItsUsualValue_canBeOmitted() {
+        Table table = Table.of("A", "B", "C").row("x", "x", 1).row("x", "y", 2);
+
+        assertThat(table.omitIfAll("A", "x").omitIfAll("B", "x").text()).isEqualTo("B  C\nx  1\ny  2\n");
+    }
+
+    @Test
     void newlineInACell_staysInItsRow() {
         assertThat(Table.of("A").row("x\ny").text()).isEqualTo("A\nx\\ny\n");
     }

@@ -15,4 +15,4 @@ public record FileSource(
         @JsonPropertyDescription("The keys with an emergency release that apply and promote do not undo.")
         List<String> emergencyKeys,
 
-        @JsonPropertyDescription("The keys with a rollback that apply and promote do not undo.") @Nullable List<String> rollbackKeys) {}
+        @JsonPropertyDescription("The undone keys, whose values apply and promote do not release again.") @Nullable List<String> rollbackKeys) {}

@@ -22,7 +22,7 @@ public record ChangeInfo(
 
         @JsonPropertyDescription("True if it conflicts with a newer release; otherwise absent.") @Nullable Boolean outdated,
 
-        @JsonPropertyDescription("The author of the rollback that has undone it; otherwise absent.") @Nullable String undoneBy,
+        @JsonPropertyDescription("Who has undone it; otherwise absent.") @Nullable String undoneBy,
 
         @JsonPropertyDescription(
                 "refused, rolled-back or not-released, if an approved change was not released. The note says why.")

@@ -52,11 +52,11 @@ public record ChangeRequest(
 
             @JsonPropertyDescription("Makes the content that of a canary rule.") @Nullable Canary canary,
 
-            @Nullable @JsonPropertyDescription("True if this is a rollback, which apply and promote must not undo.")
+            @Nullable @JsonPropertyDescription("True if this is an undo, which apply and promote must not reverse.")
             Boolean rollback,
 
             @JsonPropertyDescription(
-                    "The release that a rollback returns to. The history marks the later writes as undone.")
+                    "The release that an undo returns to. The history marks the later writes as undone.")
             @Nullable Long restores,
 
             @JsonPropertyDescription(

@@ -17,16 +17,16 @@ public record RollbackPlan(
         @JsonPropertyDescription("The changed imports that stay, because the caller may not read them.")
         List<String> unreadable,
 
-        @JsonPropertyDescription("The rollouts that overlap with the rollback. It ends them, or is refused.")
+        @JsonPropertyDescription("The rollouts that overlap with the undo. It stops them, or is refused.")
         List<Long> endedRollouts,
 
-        @JsonPropertyDescription("Identifies the changes, so that the rollback can require them.")
+        @JsonPropertyDescription("Identifies the changes, so that the undo can require them.")
         String digest,
 
         @JsonPropertyDescription("Why it takes an approval or an emergency; absent if it does not.") @Nullable String restriction,
 
         @JsonPropertyDescription(
-                "The secrets that changed together with other keys. The rollback then needs keepSecrets or secrets.")
+                "The secrets that changed together with other keys. The undo then needs keepSecrets or secrets.")
         @Nullable List<Kept> undecidedSecrets) {
     /** A file that changes. Release 0 means that it does not exist. Secrets are masked. */
     public record File(

@@ -14,7 +14,7 @@ public record UndoPlan(
         String message,
         List<RollbackPlan.File> files,
 
-        @JsonPropertyDescription("Present if the write is still rolling out, so that the undo aborts it.") @Nullable Long abortedRollout,
+        @JsonPropertyDescription("Present if the write is still rolling out, so that the undo stops it.") @Nullable Long abortedRollout,
 
         @JsonPropertyDescription("Other rollouts of the same keys. The undo ends them, or is refused.")
         List<Long> endedRollouts,

@@ -35,7 +35,7 @@ public record TimelinePage(
             @Nullable Long decision,
 
             @JsonPropertyDescription(
-                    "When a promoted canary release was written. The entry has the time of the promotion.")
+                    "When the release of a promoted canary rule was written. The entry has the time of the promotion.")
             @Nullable String canarySince,
 
             @JsonPropertyDescription("True for an emergency release; otherwise absent.") @Nullable Boolean emergency) {}

@@ -68,7 +68,7 @@ public record StartRolloutRequest(
 
             @JsonPropertyDescription("The keys to change.") @Nullable Map<String, String> set,
 
-            @JsonPropertyDescription("The release to roll back to.") @Nullable Long release,
+            @JsonPropertyDescription("The release to go back to.") @Nullable Long release,
 
             @Nullable Boolean delete,
             @Nullable Long base,

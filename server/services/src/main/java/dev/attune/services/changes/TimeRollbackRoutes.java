@@ -30,7 +30,7 @@ public final class TimeRollbackRoutes implements Routes {
         table.add(withScope(Route.get(PATH, Permission.READ, "previewRollbackToTime", this::preview))
                 .needs(Verb.READ)
                 .returns(200, RollbackPlan.class)
-                .summary("What a rollback to a time would change, and what it would leave."));
+                .summary("What an undo back to a time would change, and what it would leave."));
         table.add(DeliveryStatus.declareOn(
                         withOptions(Route.post(PATH, Permission.PUBLISH, "rollbackToTime", this::release)))
                 .query(
@@ -44,7 +44,7 @@ public final class TimeRollbackRoutes implements Routes {
         table.add(withOptions(Route.post(PATH + "/submit", Permission.PUBLISH, "submitRollbackToTime", this::submit))
                 .needs(Verb.EDIT)
                 .returns(201, ChangeInfo.class)
-                .summary("Submits that rollback as a change request."));
+                .summary("Submits that undo as a change request."));
     }
 
     private static Route withScope(Route route) {

@@ -55,7 +55,7 @@ public final class CanaryRoutes implements Routes {
                 .returns(200, GrayRuleList.class)
                 .headers(ApiHeader.REVISION)
                 .headers(ApiHeader.ETAG)
-                .summary("The gray rules of a file in the order they are looked at."));
+                .summary("The canary rules of a file, in evaluation order."));
         table.add(
                 WriteRequests.publishing(
                                 WriteRequests.delivering(Route.put(RULE, Permission.PUBLISH, "putGrayRule", this::put)))

@@ -85,7 +85,7 @@ public final class PublishRoutes implements Routes {
         table.add(WriteRequests.delivering(WriteRequests.publishing(
                         Route.post(FILE + "/rollback", Permission.PUBLISH, "rollbackFile", this::rollback)))
                 .query("to", "number of the release whose text becomes current again")
-                .query("force", "true to roll back although an imported file was deleted")
+                .query("force", "true to undo although an imported file was deleted")
                 .needs(Verb.ROLLBACK)
                 .summary("Make a new release with the text of an earlier one."));
         table.add(FileRequests.onFile(
@@ -93,14 +93,14 @@ public final class PublishRoutes implements Routes {
                 .query("to", "number of the release whose text would become current again")
                 .needs(Verb.ROLLBACK)
                 .returns(200, FileRollbackPlan.class)
-                .summary("Whether approvals or a freeze apply to a rollback of the file."));
+                .summary("Whether approvals or a freeze apply to an undo in the file."));
         table.add(WriteRequests.delivering(
                         WriteRequests.withReason(Route.delete(FILE, Permission.PUBLISH, "deleteFile", this::delete)))
                 .query("force", "true to delete it also when other files import it or use it as their schema")
                 .needs(Verb.EDIT, Verb.RELEASE)
                 .returns(202)
                 .returns(204)
-                .summary("Delete the file; its releases stay and it can be rolled back to any."));
+                .summary("Delete the file; its releases stay and any can be restored."));
     }
 
     private Reply put(Request request) {

@@ -86,7 +86,7 @@ public final class RolloutRoutes implements Routes {
                         .needs(Verb.RELEASE)
                         .returns(200, RolloutInfo.class)
                         .summary(
-                                "Ends it unless it has gone to all instances. Unlike after an abort, a pipeline may send the same values again."));
+                                "Ends it unless it has gone to all instances. Unlike after a stop, a pipeline may send the same values again."));
     }
 
     private void command(RouteTable table, RolloutControl.Kind kind, String operation, String summary) {

@@ -48,7 +48,7 @@ final class LastWriteResolver {
                                 + " (expected: the number of the release to go back to)"));
         // A failed rollback does not count, so that it can be retried.
         if (isLastAFailure(each -> each.refusal() == null && !each.isRollback(view)))
-            throw refuse("was stopped, so there is nothing to undo", write);
+            throw refuse("was stopped or undone, so there is nothing to undo", write);
         if (!write.files().stream().allMatch(each -> caller.rights().allows(Verb.READ, each.file())))
             throw refuse("also changed files that you may not read", write);
 

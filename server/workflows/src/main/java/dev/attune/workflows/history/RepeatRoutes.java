@@ -30,7 +30,7 @@ public final class RepeatRoutes implements Routes {
                 .query("message", "why, in your words")
                 .needs(Verb.EDIT)
                 .returns(201, ChangeInfo.class)
-                .summary("Submits the edits of a write that Attune has rolled back or undone as a change request."));
+                .summary("Submits the edits of a write that Attune has stopped or undone as a change request."));
     }
 
     private Reply submit(Request request) {

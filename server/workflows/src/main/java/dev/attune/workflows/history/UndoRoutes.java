@@ -52,7 +52,7 @@ public final class UndoRoutes implements Routes {
                         .returns(200, UndoResponse.class)
                         .returns(202, UndoResponse.class)
                         .summary(
-                                "Gives the keys of one write their earlier values, as one change. Aborts a rollout in progress."));
+                                "Gives the keys of one write their earlier values, as one change. Stops a rollout in progress."));
         table.add(withSelector(Route.post(PATH + "/submit", Permission.PUBLISH, "submitUndo", this::submit))
                 .query("message", "why, in your words")
                 .needs(Verb.EDIT)

@@ -45,7 +45,7 @@ final class ApplyTest extends SharedNodeFixture {
         assertThat(ok("list")).doesNotContain("large");
 
         remove("large/orders/default/z.yaml");
-        assertThat(ok("apply large large --no-diff")).contains("zshared/db.yaml becomes public", "Released as change");
+        assertThat(ok("apply large large --no-diff")).contains("zshared/db.yaml becomes public", "Released.");
 
         ok("environment settings large --approvals 1");
         for (int i = 100; i < 520; i++) write("large/orders/default/f" + i + ".yaml", "k" + i + ": 2\n");
@@ -79,7 +79,7 @@ final class ApplyTest extends SharedNodeFixture {
         for (int i = 0; i < 7; i++) write("split/f" + i + ".txt", "0123456789abcde\n".repeat(60_000));
         assertThat(exits(2, "apply split/a split --no-diff")).contains("nothing was applied", "--split");
         assertThat(ok("apply split/a split --no-diff --split")).contains("Released 7 changes.");
-        assertThat(ok("apply split/b split --no-diff --exclude f6.txt")).contains("Released as change");
+        assertThat(ok("apply split/b split --no-diff --exclude f6.txt")).contains("Released.");
     }
 
     @Test
@@ -98,7 +98,7 @@ final class ApplyTest extends SharedNodeFixture {
         ok("apply wide/orders wide");
         for (int i = 0; i < 40; i++) write("wide/user" + i + ".yaml", "attune.import: base" + i + ".yaml\n");
 
-        assertThat(ok("apply wide/orders wide")).contains("Released as change");
+        assertThat(ok("apply wide/orders wide")).contains("Released.");
     }
 
     @Test
@@ -114,7 +114,7 @@ final class ApplyTest extends SharedNodeFixture {
         assertThat(ok("file settings typed/a/app.yaml")).doesNotContain("s.schema.json");
 
         write("typed/a/default/app.yaml", "size: 1\n");
-        assertThat(ok("apply typed")).contains("Released as change");
+        assertThat(ok("apply typed")).contains("Released.");
         assertThat(ok("apply typed")).contains("No changes: 3 unchanged.");
         exits(2, "unset typed/a/app.yaml size");
     }
@@ -416,7 +416,7 @@ final class ApplyTest extends SharedNodeFixture {
                 """);
         ok("apply staged/a staged");
         write("staged/app.yaml", "size: 2\n");
-        assertThat(ok("apply staged/a staged --strategy atomic --wait")).contains(" released", "Released as change");
+        assertThat(ok("apply staged/a staged --strategy atomic --wait")).contains(" released", "Released.");
 
         try (AttuneClient client = connect();
                 Config instance = client.config(InstanceSpec.of("i1", "staged", "a"))) {

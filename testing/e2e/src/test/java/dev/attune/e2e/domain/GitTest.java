@@ -87,7 +87,7 @@ final class GitTest extends SharedNodeFixture {
         String apply = "apply applied " + directory.resolve("applied").toUri() + " --clone applied-clone";
 
         assertThat(exits(10, apply + " --check")).contains("+size: 2");
-        assertThat(ok(apply)).contains("Released as change").doesNotContain("deleted applied/");
+        assertThat(ok(apply)).contains("Released.").doesNotContain("deleted applied/");
         assertThat(ok("history applied/orders/app.yaml")).contains("Grow");
         assertThat(ok(apply + " --prune")).contains("deleted applied/orders/old.yaml");
     }
@@ -272,7 +272,7 @@ final class GitTest extends SharedNodeFixture {
         assertThat(node.cli()
                         .runWith(variables, "", "apply", "tunnel", "ssh://ci@127.0.0.1:1" + directory.resolve("tunnel"))
                         .text())
-                .contains("Released as change");
+                .contains("Released.");
         assertThat(ok("get tunnel/orders/app.yaml")).isEqualTo("size: 5\n");
     }
 }

@@ -66,7 +66,7 @@ final class RollbackScopeTest extends VotingFixture {
 
         String refusal = exits(1, "rollback " + file);
 
-        assertThat(refusal).contains("was itself an undo");
+        assertThat(refusal).contains("nothing to undo");
         assertThat(ok(findAdvice(refusal, " --write"))).contains(writtenMeanwhile ? "debug -> info" : "log: info ->");
     }
 
@@ -84,7 +84,7 @@ final class RollbackScopeTest extends VotingFixture {
         String target = environment + "/orders/" + name;
         put(target, "size=2\n");
         ok("rollback " + target);
-        assertThat(exits(1, "rollback " + target)).contains("nothing to undo");
+        assertThat(exits(1, "rollback " + target)).contains("was itself an undo");
     }
 
     @Test

@@ -56,7 +56,7 @@ final class WorkflowGuideTest extends SharedNodeFixture {
         assertThat(String.join("\n", outputs))
                 .containsSubsequence(
                         "+pool.size=12",
-                        "Released as change",
+                        "Released.",
                         "needs approval",
                         "No changes",
                         "nothing to promote",

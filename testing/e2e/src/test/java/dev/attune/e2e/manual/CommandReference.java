@@ -37,9 +37,11 @@ final class CommandReference {
 
             `attune COMMAND --help` adds details and an example. [Command line](../use/cli.md) covers addresses, tokens, exit codes
             and the options of `attune demo`. [Settings](settings.md#node-options) has the options of `attune server`.
-            Options that a command only names are under [common arguments](#common-arguments).
+            Options that a command only names are under [common arguments](#common-arguments). `…` marks an option that you can repeat.
 
             """;
+
+    private static final String REPEATABLE = " Repeatable.";
 
     /** A mixin with more options than this gets a section of its own. */
     private static final int COMMON_OPTIONS_MAX = 2;
@@ -139,7 +141,6 @@ final class CommandReference {
                 links.add("the [" + title + "](#" + title.replace(' ', '-') + ")");
             }
         }
-        if (arguments.stream().anyMatch(ArgSpec::isOption)) usage.append(" [OPTIONS]");
         markdown.append("\n**`" + usage + "`**<br>\n" + description);
         if (!links.isEmpty()) markdown.append(" Takes " + String.join(", ", links) + ".");
         markdown.append('\n');
@@ -181,7 +182,10 @@ final class CommandReference {
 
     private static String item(ArgSpec argument) {
         String required = argument.isOption() && argument.required() ? " Required." : "";
-        return "* `" + String.join("`, `", syntax(argument)) + "`: " + escape(argument.description()) + required + "\n";
+        String text = escape(argument.description());
+        String more = text.contains(REPEATABLE) ? "…" : "";
+        return "* `" + String.join("`, `", syntax(argument)) + "`" + more + ": " + text.replace(REPEATABLE, "")
+                + required + "\n";
     }
 
     /** Returns each way to write the argument, the shortest first. */
@@ -191,9 +195,9 @@ final class CommandReference {
             return List.of(parameter.arity().min() == 0 ? "[" + label + "]" : label);
         }
         String value = argument.arity().max() > 0 ? " " + argument.paramLabel() : "";
-        return Stream.of(((OptionSpec) argument).names())
-                .map(name -> name + value)
-                .toList();
+        List<String> names = new ArrayList<>(List.of(((OptionSpec) argument).names()));
+        names.add(names.removeLast() + value);
+        return names;
     }
 
     /** Joins the lines of a help text, expands picocli's format specifiers and escapes Markdown syntax. */

@@ -52,26 +52,25 @@ public final class AuditCommands {
         @Option(names = "--before", paramLabel = "N", description = "Only records numbered below N.")
         long before;
 
-        @Option(names = "--who", paramLabel = "TEXT", description = "Only records whose actor name contains this text.")
+        @Option(names = "--who", paramLabel = "TEXT", description = "Only actors that contain this text.")
         String who = "";
 
         @Option(
                 names = "--action",
                 paramLabel = "TEXT",
-                description = "Only records whose action contains this text, for example secret.read.")
+                description = "Only actions that contain this text, such as secret.read.")
         String action = "";
 
         @Option(
                 names = "--target",
                 paramLabel = "TEXT",
-                description =
-                        "Only records whose target name contains this text, for example prod/orders or prod/orders/app.yaml.")
+                description = "Only targets that contain this text, such as prod/orders/app.yaml.")
         String target = "";
 
         @Option(
                 names = "--from",
                 paramLabel = "TIME",
-                description = "Only from this time on, for example " + TimeArguments.EXAMPLES + ".")
+                description = "Only since this time: " + TimeArguments.EXAMPLES + ".")
         String from = "";
 
         @Option(names = "--to", paramLabel = "TIME", description = "Only before this time.")
@@ -146,7 +145,7 @@ public final class AuditCommands {
 
     @Command(
             description = {
-                "Show or change which optional events the audit log records.",
+                "Show or change which optional events are audited.",
                 "Changes to files, settings and access are always recorded. With --keys on, each change of"
                         + " a raw key or lease also writes an audit record."
             })

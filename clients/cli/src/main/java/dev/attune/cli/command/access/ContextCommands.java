@@ -62,7 +62,7 @@ public final class ContextCommands {
         }
     }
 
-    @Command(description = "Print the name of the active context, if there is one.")
+    @Command(description = "Print the active context's name, if any.")
     static final class Current extends BaseCommand {
         @Override
         public Integer call() {
@@ -121,7 +121,7 @@ public final class ContextCommands {
         }
     }
 
-    @Command(description = "Delete a context. The context's token is not revoked.")
+    @Command(description = "Delete a context, without revoking its token.")
     static final class Delete extends Named {
         @Override
         public Integer call() throws IOException {

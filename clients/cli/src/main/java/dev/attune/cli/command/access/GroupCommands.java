@@ -91,7 +91,7 @@ public final class GroupCommands {
         return grants;
     }
 
-    @Command(description = "Create a group or replace its permissions. Takes effect at once.")
+    @Command(description = "Create a group or replace its permissions, effective immediately.")
     static final class Put extends BaseCommand {
         @Parameters(index = "0", paramLabel = "GROUP", description = "The name of the group.")
         String name = "";
@@ -99,8 +99,7 @@ public final class GroupCommands {
         @Option(
                 names = "--grant",
                 paramLabel = "ENV/APP/FILE:VERBS",
-                description =
-                        "What the members of the group may do, as in 'prod/orders*/*:read,edit'. Repeatable. " + VERBS)
+                description = "What its members may do, as in 'prod/orders*/*:read,edit'. Repeatable. " + VERBS)
         List<String> grants = new ArrayList<>();
 
         @Option(names = "--key-grant", paramLabel = "PREFIX:ACCESS", description = KEY_GRANT)

@@ -59,9 +59,7 @@ public final class LoginCommands {
         @Option(
                 names = "--port",
                 paramLabel = "PORT",
-                description =
-                        "The local port that the browser is redirected to after login (default: 7419). If you work"
-                                + " over ssh, forward this port.")
+                description = "The local port for the browser's redirect (default: 7419). Over ssh, forward it.")
         int port = 7419;
 
         @Override

@@ -67,9 +67,7 @@ public final class SecretCommands {
         return response.body();
     }
 
-    @Command(
-            description =
-                    "Encrypt the passwords and other evident credentials that an application's files have in plaintext.")
+    @Command(description = "Encrypt an application's plaintext passwords and other evident credentials.")
     static final class Encrypt extends BaseCommand {
         @Parameters(index = "0", paramLabel = "ENV/APP", description = "The application, for example prod/orders.")
         String address = "";
@@ -97,7 +95,7 @@ public final class SecretCommands {
             send(context, address, "rotate", "encrypted %d files again");
             context.terminal()
                     .say(
-                            "Keep the old key: canary releases, references, open change requests and old releases are not re-encrypted.");
+                            "Keep the old key: canary rules, references, open change requests and old releases are not re-encrypted.");
             return 0;
         }
     }

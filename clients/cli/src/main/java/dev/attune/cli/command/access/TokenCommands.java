@@ -57,7 +57,7 @@ public final class TokenCommands {
 
     @Command(
             description = {
-                "Create a token. The token is printed only once.",
+                "Create a token, and print it once.",
                 "With the verb issue-token instead of the role admin, name it APPLICATION/LABEL, and give --grant and --days."
             })
     static final class Create extends BaseCommand {
@@ -75,17 +75,13 @@ public final class TokenCommands {
                 names = "--apollo-key",
                 paramLabel = "[ENV/]APP",
                 description =
-                        "Create an access key that Apollo clients of this application sign requests with, in one environment"
-                                + " (default: prod). Without --role, they may read the application's files and secret values.")
+                        "Create the access key for this application's Apollo clients in one environment (default: prod). Without --role, they may read its files and secrets.")
         @Nullable String apolloKey;
 
         @Option(names = "--days", paramLabel = "N", description = "The token expires after N days (default: never).")
         @Nullable Integer days;
 
-        @Option(
-                names = "--to",
-                paramLabel = "FILE",
-                description = "Write the token to this new file, which only you can read, instead of printing it.")
+        @Option(names = "--to", paramLabel = "FILE", description = "Write the token to this new, private file instead.")
         @Nullable Path file;
 
         @Override
@@ -163,7 +159,7 @@ public final class TokenCommands {
         }
     }
 
-    @Command(description = "Replace the role, grants and groups of a token. Takes effect at once.")
+    @Command(description = "Replace a token's role, grants and groups, effective immediately.")
     static final class Update extends BaseCommand {
         @Parameters(index = "0", paramLabel = "ID", description = "The ID that 'attune token list' shows.")
         String id = "";
@@ -179,7 +175,7 @@ public final class TokenCommands {
         }
     }
 
-    @Command(description = "Revoke a token. Takes effect at once.")
+    @Command(description = "Revoke a token, effective immediately.")
     static final class Revoke extends BaseCommand {
         @Parameters(index = "0", paramLabel = "ID", description = "The ID that 'attune token list' shows.")
         String id = "";

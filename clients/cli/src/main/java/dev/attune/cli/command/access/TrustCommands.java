@@ -41,7 +41,7 @@ public final class TrustCommands {
 
     @Command(
             description = {
-                "Create or replace a trust rule. Takes effect at once.",
+                "Create or replace a trust rule, effective immediately.",
                 "In a pattern, * matches anything, and a placeholder such as {app} captures a name for the grants and groups."
             })
     static final class Put extends BaseCommand {
@@ -67,23 +67,13 @@ public final class TrustCommands {
                 description = "CA certificates to trust for the issuer (default: the nodes' Java trust store).")
         @Nullable Path ca;
 
-        @Option(
-                names = "--audience",
-                paramLabel = "NAME",
-                description = "The audience that a token must have (default: attune).")
+        @Option(names = "--audience", paramLabel = "NAME", description = "The required audience (default: attune).")
         @Nullable String audience;
 
-        @Option(
-                names = "--subject",
-                required = true,
-                paramLabel = "PATTERN",
-                description = "The subject that a token must have.")
+        @Option(names = "--subject", required = true, paramLabel = "PATTERN", description = "The token's subject.")
         String subject = "";
 
-        @Option(
-                names = "--claim",
-                paramLabel = "NAME=PATTERN",
-                description = "A further claim that a token must have. Repeatable.")
+        @Option(names = "--claim", paramLabel = "NAME=PATTERN", description = "A further required claim. Repeatable.")
         Map<String, String> claims = new LinkedHashMap<>();
 
         @Option(

@@ -59,9 +59,7 @@ public final class UserCommands {
         @Parameters(index = "0", paramLabel = "NAME", description = "The user's name, such as an email address.")
         String name = "";
 
-        @Option(
-                names = "--password-stdin",
-                description = "Read the password from standard input instead of generating one.")
+        @Option(names = "--password-stdin", description = "Read the password from standard input instead.")
         boolean fromInput;
 
         /** Returns null if the server generates the password. */
@@ -94,7 +92,7 @@ public final class UserCommands {
         }
     }
 
-    @Command(description = "Give a user a new password, and end the user's logins.")
+    @Command(description = "Generate a new password, and end the user's logins.")
     static final class ResetPassword extends PasswordCommand {
         @Override
         public Integer call() throws IOException {
@@ -139,7 +137,7 @@ public final class UserCommands {
         }
     }
 
-    @Command(description = "Replace the role, grants and groups of a user. Takes effect at once.")
+    @Command(description = "Replace a user's role, grants and groups, effective immediately.")
     static final class Update extends BaseCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The user's name.")
         String name = "";

@@ -78,7 +78,7 @@ public final class ClusterCommands {
         return BASE.resolve("members", id);
     }
 
-    @Command(description = "Show the state of the cluster as one node sees it.")
+    @Command(description = "Show the cluster's state as one node sees it.")
     static final class Status extends BaseCommand {
         @Override
         public Integer call() {
@@ -96,7 +96,7 @@ public final class ClusterCommands {
         }
     }
 
-    @Command(description = "List the members of the cluster and their status.")
+    @Command(description = "List the members and their status.")
     static final class Members extends BaseCommand {
         @Override
         public Integer call() {
@@ -146,10 +146,7 @@ public final class ClusterCommands {
         @Parameters(index = "0", paramLabel = "MEMBER", description = "An ID that this cluster has never used.")
         String id = "";
 
-        @Parameters(
-                index = "1",
-                paramLabel = "HOST:PORT",
-                description = "The address at which other nodes reach the new member.")
+        @Parameters(index = "1", paramLabel = "HOST:PORT", description = "Where other nodes reach it.")
         String peerAddress = "";
 
         @Override
@@ -180,7 +177,7 @@ public final class ClusterCommands {
         }
     }
 
-    @Command(description = "Promote a learner to a voting member. The learner must have caught up with the leader.")
+    @Command(description = "Give a vote to a learner that has caught up with the leader.")
     static final class Promote extends OnMember {
         @Override
         ApiRequest request() {
@@ -193,11 +190,9 @@ public final class ClusterCommands {
         }
     }
 
-    @Command(description = "Remove a member permanently. The member's ID cannot be reused.")
+    @Command(description = "Remove a member permanently. Its ID cannot be reused.")
     static final class Remove extends OnMember {
-        @Option(
-                names = "--force",
-                description = "Remove the member even if the cluster loses its majority and stops as a result.")
+        @Option(names = "--force", description = "Even if the cluster then loses its majority and stops.")
         boolean force;
 
         @Override
@@ -230,16 +225,10 @@ public final class ClusterCommands {
                 "Compaction does not delete old releases of config files. To set how long releases are kept, use attune environment settings. The cluster keeps one hour of key history, up to 100000 revisions, and compacts the rest automatically. To change the limits, use --keep-minutes and --keep-revisions."
             })
     static final class Compact extends BaseCommand {
-        @Option(
-                names = "--keep-minutes",
-                paramLabel = "N",
-                description = "Set the retention time of key history to N minutes.")
+        @Option(names = "--keep-minutes", paramLabel = "N", description = "Retain key history for N minutes.")
         @Nullable Long keepMinutes;
 
-        @Option(
-                names = "--keep-revisions",
-                paramLabel = "N",
-                description = "Limit the retained key history to N revisions.")
+        @Option(names = "--keep-revisions", paramLabel = "N", description = "Retain at most N revisions.")
         @Nullable Long keepRevisions;
 
         @Override
@@ -260,17 +249,13 @@ public final class ClusterCommands {
         @Parameters(index = "0", paramLabel = "FILE", description = "The backup file. An existing file is replaced.")
         String file = "";
 
-        @Option(
-                names = "--stale",
-                description = "Save the data of the first node that responds, even if the cluster has no majority.")
+        @Option(names = "--stale", description = "Save from the first node that responds, even without a majority.")
         boolean stale;
 
         @Option(
                 names = "--data-dir",
                 paramLabel = "DIR",
-                description =
-                        "Read the data directory of a stopped node instead of connecting. Needs free space next to"
-                                + " FILE for a copy of the directory.")
+                description = "Read a stopped node's data directory instead. Needs space for its copy next to FILE.")
         @Nullable Path dataDirectory;
 
         @Override
@@ -344,7 +329,7 @@ public final class ClusterCommands {
 
     @Command(
             description = {
-                "Create the data directory of a new cluster from a backup. Needs no running node.",
+                "Create a new cluster's data directory from a backup. Needs no running node.",
                 "The backup is checked first. For a multi-node cluster, restore every node from the same backup file, with the same --peers."
             })
     static final class Restore extends BaseCommand {
@@ -355,7 +340,7 @@ public final class ClusterCommands {
                 names = "--data-dir",
                 paramLabel = "DIR",
                 defaultValue = "attune-data",
-                description = "The data directory to create; it must be empty (default: ./attune-data).")
+                description = "The new, empty data directory (default: ./attune-data).")
         String dataDirectory = "";
 
         @Option(
@@ -375,7 +360,7 @@ public final class ClusterCommands {
                 names = "--consensus",
                 paramLabel = "ENGINE",
                 defaultValue = "raft",
-                description = "Consensus engine of the new cluster: raft or paxos (default: raft).")
+                description = "raft or paxos (default: raft).")
         String consensus = "raft";
 
         @Option(
@@ -387,7 +372,7 @@ public final class ClusterCommands {
         @Option(
                 names = "--restore-keys",
                 paramLabel = "FILE",
-                description = "The file secret-keys of the backup's cluster. A backup with secrets needs it.")
+                description = "The old cluster's secret-keys file. Required for a backup with secrets.")
         @Nullable Path keyFile;
 
         @Option(names = "--restore-without-keys", description = "Restore even secrets that cannot be decrypted.")
@@ -430,7 +415,7 @@ public final class ClusterCommands {
         }
     }
 
-    @Command(description = "Remove the notes of an upgrade from the doctor's list, after you have read them.")
+    @Command(description = "Mark an upgrade's notes in the doctor's list as read.")
     static final class AcceptUpgrade extends BaseCommand {
         @Override
         public Integer call() {
@@ -440,7 +425,7 @@ public final class ClusterCommands {
         }
     }
 
-    @Command(description = "Move clients from busy nodes to other nodes, for example after a rolling restart.")
+    @Command(description = "Move clients off busy nodes, as after a rolling restart.")
     static final class Rebalance extends BaseCommand {
         @Override
         public Integer call() {

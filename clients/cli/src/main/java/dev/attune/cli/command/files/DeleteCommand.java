@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code delete} command. */
-@Command(description = "Delete a file. Its history is retained, so a rollback can restore it.")
+@Command(description = "Delete a file. Its history stays, so you can undo this.")
 public final class DeleteCommand extends BaseCommand {
     @Mixin
     FileArgument argument = new FileArgument();
@@ -32,8 +32,7 @@ public final class DeleteCommand extends BaseCommand {
 
     @Option(
             names = "--force",
-            description = "Delete the file even if other files import it or use it as their schema. Files that"
-                    + " import it lose its keys.")
+            description = "Even if it is a schema or an import of other files. Importers lose its keys.")
     boolean force;
 
     @Mixin

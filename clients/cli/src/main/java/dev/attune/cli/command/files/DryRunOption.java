@@ -22,9 +22,7 @@ final class DryRunOption {
     // The vote cannot take these options into account.
     private static final List<String> WRITE_OPTIONS = List.of("--emergency", "--format", "--if-release");
 
-    @Option(
-            names = "--dry-run",
-            description = "Show what the running instances would do with the change, and change nothing.")
+    @Option(names = "--dry-run", description = "Only show what the running instances would do with it.")
     private boolean dryRun;
 
     @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)

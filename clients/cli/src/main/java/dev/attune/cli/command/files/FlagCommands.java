@@ -72,7 +72,7 @@ public final class FlagCommands {
                 names = "--variant",
                 paramLabel = "NAME[=VALUE]",
                 description =
-                        "A variant, and its value as JSON or text (default: its name). Repeat it for each one. Everybody gets the first.")
+                        "A variant and its JSON or text value (default: its name). Everybody gets the first. Repeatable.")
         List<String> variants = new ArrayList<>();
 
         @Option(names = "--description", paramLabel = "TEXT", description = "What the flag is for.")
@@ -118,7 +118,7 @@ public final class FlagCommands {
         }
     }
 
-    @Command(description = "Serve the off variant to everybody, at once. The flag keeps its rules and its percentage.")
+    @Command(description = "Serve the off variant to everybody, at once. Its rules and percentage are kept.")
     static final class SwitchFlagOff extends FlagWriteCommand {
         @Option(
                 names = "--variant",

@@ -46,13 +46,10 @@ public final class HistoryCommand extends BaseCommand {
     @Parameters(
             index = "0",
             paramLabel = "ENV[/APP[[/OVERLAY]/FILE]]",
-            description = "An environment, an application or a file, for example prod/orders.")
+            description = "An environment, application or file, such as prod/orders.")
     String address = "";
 
-    @Option(
-            names = "--overlay",
-            paramLabel = "NAME",
-            description = "The overlay of the file whose releases are listed (default: default).")
+    @Option(names = "--overlay", paramLabel = "NAME", description = "The file's overlay (default: default).")
     @Nullable String cluster;
 
     @Option(
@@ -64,7 +61,7 @@ public final class HistoryCommand extends BaseCommand {
     @Option(
             names = "--key",
             paramLabel = "KEY",
-            description = "Show only the writes of this key and the keys below it, for example flags.checkout.")
+            description = "Only writes of this key and those below it, such as flags.checkout.")
     String key = "";
 
     @Option(
@@ -76,11 +73,10 @@ public final class HistoryCommand extends BaseCommand {
     @Option(
             names = "--wait",
             description =
-                    "Wait for the bake time of the newest write and of all that are baking, or of those that --since or --limit"
-                            + " selects. Exits with code 0 for no harm seen, 11 for worse and 12 for not judged.")
+                    "Wait for the bake time of the newest and all baking writes, or those that --since or --limit selects. Exits with 0 (no harm seen), 11 (worse) or 12 (not judged).")
     boolean waits;
 
-    @Option(names = "--write", paramLabel = "N", description = "Show only the write with this number.")
+    @Option(names = "--write", paramLabel = "N", description = "Show only this write.")
     @Nullable Long write;
 
     @Override
@@ -154,7 +150,7 @@ public final class HistoryCommand extends BaseCommand {
         Coordinate file = FileAddress.parse(address, cluster);
         int wanted = Objects.requireNonNullElse(limit, LIMIT);
         context.answer(new FileApi(context.client()).history(file, wanted), first -> {
-            var table = Table.of("RELEASE", "STATE", "KIND", "REVISION", "AUTHOR", "TIME", "SHA-256", "MESSAGE");
+            var table = Table.of("RELEASE", "STATE", "KIND", "WRITE", "AUTHOR", "TIME", "SHA-256", "MESSAGE");
             for (ReleaseList.Entry entry : readVisible(file, first, wanted)) {
                 ReleaseInfo release = entry.info();
                 table.row(
@@ -162,7 +158,7 @@ public final class HistoryCommand extends BaseCommand {
                         state(entry, first.current()),
                         Boolean.TRUE.equals(entry.emergency())
                                 ? "emergency"
-                                : release.kind().toLowerCase(Locale.ROOT),
+                                : release.kind().toLowerCase(Locale.ROOT).replace("rollback", "undo"),
                         release.revision(),
                         release.author(),
                         TimeFormatter.show(Objects.requireNonNullElse(entry.activated(), release.time())),

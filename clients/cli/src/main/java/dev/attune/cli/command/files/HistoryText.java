@@ -114,12 +114,13 @@ final class HistoryText {
         List<String> parts = new ArrayList<>();
         if (origin.emergency() != null) parts.add("emergency");
         if (origin.intended() != null) parts.add("intended");
-        if (origin.change() != null) parts.add("change " + origin.change());
+        // Each apply and undo has a change request, and each protected write a rollout. People name those by the write.
+        if (origin.approvers() != null || origin.releasedBy() != null) parts.add("change " + origin.change());
         if (origin.approvers() != null) parts.add("approved by " + String.join(" and ", origin.approvers()));
         if (origin.releasedBy() != null) parts.add("released by " + origin.releasedBy());
         String ended = write.result().ended();
         if (origin.since() != null) parts.add(origin.steps() + " steps since " + TimeFormatter.show(origin.since()));
-        else if (origin.rollout() != null)
+        else if (origin.rollout() != null && !"canary".equals(origin.checks()))
             parts.add("rollout " + origin.rollout() + (ended == null ? "" : " until " + TimeFormatter.show(ended)));
         return parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")";
     }

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code import} command. */
 @Command(
         description = {
-            "Import the keys of one file (.env, properties, YAML, JSON, TOML or XML), or import a whole folder.",
+            "Import the keys of one file, or a whole folder.",
             "The imported keys replace the whole content of the target file. Files imported from a folder keep"
                     + " their names."
         })
@@ -62,15 +62,14 @@ public final class ImportCommand extends BaseCommand implements CreatesNames {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description =
-                    "The source's format: dotenv, properties, yaml, json, toml or xml (default: derived from the file name).")
+            description = "The source's format: dotenv, properties, yaml, json, toml or xml (default: by file name).")
     @Nullable KeyValueSource format;
 
     @Option(
             names = "--prefix",
             paramLabel = "TEXT",
             defaultValue = "",
-            description = "Only keys that start with this prefix. The prefix is removed from their names.")
+            description = "Only keys with this prefix, which is removed.")
     String prefix = "";
 
     @Mixin
@@ -82,7 +81,7 @@ public final class ImportCommand extends BaseCommand implements CreatesNames {
     @Mixin
     StrategyOption strategy = new StrategyOption();
 
-    @Option(names = "--dry-run", description = "Print what would be released, and change nothing.")
+    @Option(names = "--dry-run", description = "Only print what would be released.")
     boolean dryRun;
 
     @Override

@@ -95,14 +95,13 @@ public final class KeyCommands {
         @Option(
                 names = {"-f", "--file"},
                 paramLabel = "FILE",
-                description = "Read the value from a local file, or from standard input for -. One trailing newline is"
-                        + " removed.")
+                description = "Read the value from a file, without one trailing newline; - reads standard input.")
         @Nullable String source;
 
         @Option(
                 names = "--secret",
                 description =
-                        "Store the value encrypted; without a value, encrypt the current one. An existing secret stays encrypted even without this option.")
+                        "Store the value encrypted; without a value, encrypt the current one. Existing secrets always stay encrypted.")
         boolean secret;
 
         @Mixin

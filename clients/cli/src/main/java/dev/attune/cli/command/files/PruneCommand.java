@@ -8,9 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** The {@code prune} command. */
-@Command(
-        description =
-                "Delete old releases now, using the retention settings of ENV. To see or change those settings, run 'attune environment settings'.")
+@Command(description = "Delete old releases now, by the retention in 'attune environment settings'.")
 public final class PruneCommand extends BaseCommand {
     @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
     String environment = "";

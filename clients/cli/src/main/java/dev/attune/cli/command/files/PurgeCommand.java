@@ -31,14 +31,13 @@ public final class PurgeCommand extends BaseCommand {
 
     @Option(
             names = "--exposed",
-            description = "Delete every release that has a current secret of the file in plaintext.")
+            description = "Delete every release with one of the file's current secrets in plaintext.")
     boolean exposed;
 
     @Option(
             names = "--key",
             paramLabel = "KEY",
-            description =
-                    "Delete every release that has a plaintext value for this key, such as a password that you removed.")
+            description = "Delete every release with this key in plaintext, such as a removed password.")
     String key = "";
 
     @Option(

@@ -69,7 +69,7 @@ public final class PutCommand extends BaseCommand implements CreatesNames {
     @Option(
             names = "--if-release",
             paramLabel = "N",
-            description = "Write only if N is still the current release. Use 0 to require a new file.")
+            description = "Write only if release N is current; 0 requires a new file.")
     @Nullable Long base;
 
     @Option(names = "--secret", description = "Store the whole file encrypted. Such a file has no keys.")
@@ -81,7 +81,7 @@ public final class PutCommand extends BaseCommand implements CreatesNames {
     @Option(
             names = "--format",
             paramLabel = "NAME",
-            description = "Also set the format of the file: properties, yaml, json, toml, xml, text or binary.")
+            description = "Also set the format: properties, yaml, json, toml, xml, text or binary.")
     @Nullable Format format;
 
     @Override
@@ -111,8 +111,7 @@ public final class PutCommand extends BaseCommand implements CreatesNames {
         context.answer(
                 release.json(),
                 () -> "released " + FileAddress.show(file) + " as release "
-                        + release.body().info().release() + " at revision "
-                        + release.body().info().revision());
+                        + release.body().info().release());
         for (String warning : TypoFinder.findWarnings(
                 file.file(), format == null ? Format.of(file.file()) : format, TextFile.shown(Bytes.wrap(text))))
             context.terminal().say("warning: " + warning);

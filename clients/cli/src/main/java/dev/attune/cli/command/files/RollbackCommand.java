@@ -36,34 +36,25 @@ public final class RollbackCommand extends BaseCommand {
                     "The file, for example prod/orders/application.yaml. With --write, an environment. With --to, an environment or application.")
     String address = "";
 
-    @Parameters(
-            index = "1",
-            arity = "0..1",
-            paramLabel = "RELEASE",
-            description = "The number of the release to go back to.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "RELEASE", description = "The release to go back to.")
     @Nullable String release;
 
     @Option(names = "--overlay", paramLabel = "NAME", description = "The overlay of the file (default: default).")
     @Nullable String overlay;
 
-    @Option(
-            names = "--write",
-            paramLabel = "N",
-            description = "Undo only the write with this number, which attune history ENV prints.")
+    @Option(names = "--write", paramLabel = "N", description = "Undo only this write, from attune history ENV.")
     @Nullable Long write;
 
     @Option(
             names = "--to",
             paramLabel = "TIME",
-            description = "Undo what was released from this time on, for example " + TimeArguments.EXAMPLES + ".")
+            description = "Undo what was released since this time: " + TimeArguments.EXAMPLES + ".")
     @Nullable String to;
 
-    @Option(
-            names = "--shared",
-            description = "With ENV/APP and --to, include the files that it shares with other applications.")
+    @Option(names = "--shared", description = "With ENV/APP and --to, include files shared with other applications.")
     boolean shared;
 
-    @Option(names = "--secrets", description = "With --to, also restore the secrets that were rotated since.")
+    @Option(names = "--secrets", description = "With --to, also restore secrets rotated since.")
     boolean secrets;
 
     @Option(
@@ -71,7 +62,7 @@ public final class RollbackCommand extends BaseCommand {
             description = "With --to, keep the secrets that changed together with other keys, and their user names.")
     boolean keepSecrets;
 
-    @Option(names = "--delete-new", description = "With --to, also delete the files that were created since.")
+    @Option(names = "--delete-new", description = "With --to, also delete files created since.")
     boolean deleteNew;
 
     @Option(names = "--force", description = "Undo even if an imported file was deleted.")

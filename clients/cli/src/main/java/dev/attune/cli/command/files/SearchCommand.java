@@ -19,11 +19,7 @@ import picocli.CommandLine.Parameters;
 public final class SearchCommand extends BaseCommand {
     private static final PagedList<SearchResponse> HITS = new PagedList<>(SearchResponse.class, "hits", "after", 200);
 
-    @Parameters(
-            index = "0",
-            arity = "0..1",
-            paramLabel = "TEXT",
-            description = "The text to find. The search is case-insensitive.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "TEXT", description = "The text to find, in any letter case.")
     String text = "";
 
     @Option(names = "--tag", paramLabel = "TAG", description = "Only files with this tag.")

@@ -52,7 +52,7 @@ public final class SettingsCommands {
         context.answer(settings, () -> context.show(table.get()));
     }
 
-    @Command(description = "Show or change the settings of a file: public, owner, tags, schema, format.")
+    @Command(description = "Show or change a file's settings: public, owner, tags, schema, format.")
     static final class OfFile extends BaseCommand {
         @Mixin
         FileArgument argument = new FileArgument();
@@ -67,33 +67,30 @@ public final class SettingsCommands {
         @Option(names = "--owner", paramLabel = "NAME", description = "Who is responsible for the file.")
         @Nullable String owner;
 
-        @Option(
-                names = "--tag",
-                paramLabel = "TAG",
-                description = "A tag of the file. The tags that you pass replace all existing tags. Repeatable.")
+        @Option(names = "--tag", paramLabel = "TAG", description = "Replace all tags with these. Repeatable.")
         List<String> tags = new ArrayList<>();
 
         @Option(
                 names = "--schema",
                 paramLabel = "FILE",
-                description = "The JSON Schema file to validate against. It must be in the same application.")
+                description = "A JSON Schema file of the same application to validate against.")
         @Nullable String schema;
 
         @Option(
                 names = "--format",
                 paramLabel = "NAME",
-                description = "The format of the next releases: properties, yaml, json, toml, xml, text or binary. ''"
-                        + " selects the format by the file extension.")
+                description =
+                        "The format of the next releases: properties, yaml, json, toml, xml, text or binary. '' selects by extension.")
         @Nullable String format;
 
         @Option(
                 names = "--environment-key",
                 paramLabel = "PATTERN",
-                description = "Keys that attune promote does not copy, for example db.url or '*.password'. Use '*' for"
-                        + " all keys, or '' to clear the list. Replaces the earlier patterns. Repeatable.")
+                description =
+                        "Replace the keys that attune promote does not copy: db.url, '*.password', '*' for all, or '' for none. Repeatable.")
         List<String> environmentKeys = new ArrayList<>();
 
-        @Option(names = "--force", description = "Make the file private even if other applications import it.")
+        @Option(names = "--force", description = "Make it private even if other applications import it.")
         boolean force;
 
         @Override
@@ -136,9 +133,7 @@ public final class SettingsCommands {
         }
     }
 
-    @Command(
-            description =
-                    "Show or change an environment's settings: approvals, freeze windows, bake time, retention, auto-tuning rate limits.")
+    @Command(description = "Show or change approvals, freezes, bake time, retention and tuning limits.")
     static final class OfEnvironment extends BaseCommand {
         @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
         String environment = "";
@@ -149,37 +144,33 @@ public final class SettingsCommands {
         @Option(
                 names = "--keep-releases",
                 paramLabel = "N",
-                description = "The minimum number of releases to keep for each file; 0 keeps all.")
+                description = "Keep at least N releases of each file; 0 keeps all.")
         @Nullable Integer keepReleases;
 
-        @Option(names = "--keep-days", paramLabel = "N", description = "The minimum number of days to keep releases.")
+        @Option(names = "--keep-days", paramLabel = "N", description = "Keep releases for at least N days.")
         @Nullable Integer keepDays;
 
         @Option(
                 names = "--freeze",
                 paramLabel = "FROM..TO",
                 description =
-                        "Forbid releases during this period, for example now..now+6h or 2026-12-24..2026-12-27. A date means the start of that day.")
+                        "Forbid releases in this period: now..now+6h or 2026-12-24..2026-12-27. A date means that day's start.")
         @Nullable String freeze;
 
-        @Option(
-                names = "--reason",
-                paramLabel = "TEXT",
-                description = "The reason for the freeze, shown to whoever tries to release.")
+        @Option(names = "--reason", paramLabel = "TEXT", description = "The freeze's reason, shown to writers.")
         String reason = "";
 
         @Option(
                 names = "--app-approvals",
                 paramLabel = "APP=N",
-                description =
-                        "The approvals that the changes of this application need instead; APP= removes the rule. Repeatable.")
+                description = "Override --approvals for one application; APP= removes that. Repeatable.")
         @Nullable Map<String, String> applicationApprovals;
 
         @Option(
                 names = "--untested-key",
                 paramLabel = "[APP:]PATTERN",
                 description =
-                        "List keys that need no test in a protected environment, such as logging.level or orders:texts. Repeatable.")
+                        "Exempt keys from the protection's test, such as logging.level or orders:texts. Repeatable.")
         List<String> untestedKeys = new ArrayList<>();
 
         @Option(
@@ -207,14 +198,13 @@ public final class SettingsCommands {
         @Option(
                 names = "--strategy",
                 paramLabel = "NAME",
-                description =
-                        "The strategy of writes that name none. checked: the instances vote first. immediate: they do not.")
+                description = "The default strategy: checked (the instances vote first) or immediate.")
         @Nullable String strategy;
 
         @Option(
                 names = "--vote-timeout",
                 paramLabel = "SECONDS",
-                description = "How long a checked write waits for the vote of an instance (default: 2).")
+                description = "How long a write waits for an instance's vote (default: 2).")
         @Nullable Integer voteSeconds;
 
         @Option(
@@ -245,7 +235,7 @@ public final class SettingsCommands {
         @Option(
                 names = "--tuning-in-progress",
                 paramLabel = "N",
-                description = "Maximum automatic changes in progress at the same time (default: 3).")
+                description = "Maximum concurrent automatic changes (default: 3).")
         @Nullable Integer tuningInProgress;
 
         @Override

@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Sync an application's files to a directory, and reload it.",
             "The agent checks the new files, renames them into place, and reloads the program. If that fails, it restores the previous"
-                    + " files, and the release is rolled back. If the program was down before, the new files stay.",
+                    + " files, and the write is undone. If the program was down before, the new files stay.",
             "NAME.attune.mustache is a template for the file NAME. To pause the agent, create the file DIR/.attune/paused."
         })
 public final class AgentCommand extends BaseCommand {
@@ -63,7 +63,7 @@ public final class AgentCommand extends BaseCommand {
     @Parameters(paramLabel = "ENV/APP", description = "The application, for example prod/nginx.")
     String place = "";
 
-    @Option(names = "--dir", required = true, paramLabel = "DIR", description = "The directory to write the files to.")
+    @Option(names = "--dir", required = true, paramLabel = "DIR", description = "The target directory.")
     Path directory = Path.of("");
 
     @Option(
@@ -76,29 +76,23 @@ public final class AgentCommand extends BaseCommand {
     @Mixin
     VerificationOptions verification = new VerificationOptions();
 
-    @Option(
-            names = "--check-dry-runs",
-            description = "Also run the check command on the files of a dry run, which nobody has approved.")
+    @Option(names = "--check-dry-runs", description = "Also check the unapproved files of dry runs.")
     boolean checkDryRuns;
 
-    @Option(
-            names = "--reload",
-            paramLabel = "COMMAND",
-            description = "Shell command that makes the service read the new files.")
+    @Option(names = "--reload", paramLabel = "COMMAND", description = "Shell command that reloads the service.")
     @Nullable String reload;
 
     @Option(
             names = "--file-reload",
             paramLabel = "GLOB=COMMAND",
-            description = "The reload command for the matching files, in place of --reload. Repeatable.")
+            description = "Replaces --reload for the matching files. Repeatable.")
     Map<String, String> fileReloads = new LinkedHashMap<>();
 
     @Option(
             names = "--mode",
             paramLabel = "OCTAL",
             description =
-                    "The mode of all files (default: that of the existing file, else 0644 or 0640 like its neighbors; without access for"
-                            + " other users if the file has a secret).")
+                    "The mode of all files (default: the existing file's, else 0644 or 0640 like its neighbors; other users cannot access files with secrets).")
     @Nullable String mode;
 
     @Option(
@@ -110,7 +104,7 @@ public final class AgentCommand extends BaseCommand {
     @Option(
             names = "--owner",
             paramLabel = "USER[:GROUP]",
-            description = "The owner of all files (default: that of the existing file, else that of its folder).")
+            description = "The owner of all files (default: the existing file's, else its folder's).")
     @Nullable String owner;
 
     @Option(

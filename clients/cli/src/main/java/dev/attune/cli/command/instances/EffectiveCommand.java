@@ -30,27 +30,27 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code attune application effective}: shows the configuration that an instance would receive. */
-@Command(description = "Show the values an instance gets, and the file each one comes from.")
+@Command(description = "Show the values an instance gets, and their files.")
 public final class EffectiveCommand extends BaseCommand {
     @Parameters(index = "0", paramLabel = "ENV/APP", description = "The application, for example prod/orders.")
     String address = "";
 
-    @Option(names = "--overlay", paramLabel = "NAME", description = "The overlay of the instance (default: default).")
+    @Option(names = "--overlay", paramLabel = "NAME", description = "The instance's overlay (default: default).")
     @Nullable String cluster;
 
     @Option(
             names = {"--data-center", "--data-centre"},
             paramLabel = "NAME",
-            description = "The data center of the instance.")
+            description = "The instance's data center.")
     String dataCentre = "";
 
     @Option(
             names = "--instance",
             paramLabel = "ID",
-            description = "The ID of an instance. If it is connected, the other options default to what it reports.")
+            description = "The instance. If it is connected, it supplies the other options' defaults.")
     @Nullable String instance;
 
-    @Option(names = "--ip", paramLabel = "IP", description = "The IP address of the instance.")
+    @Option(names = "--ip", paramLabel = "IP", description = "The instance's IP address.")
     String ip = "";
 
     @Option(names = "--label", paramLabel = "KEY=VALUE", description = "A label of the instance. Repeatable.")
@@ -66,7 +66,7 @@ public final class EffectiveCommand extends BaseCommand {
     @Option(
             names = "--render",
             paramLabel = "FILE",
-            description = "Print the result of a template instead, as the agent of the instance would write it.")
+            description = "Print this template instead, as the instance's agent would render it.")
     @Nullable String render;
 
     @Option(names = "--reveal", description = "Print secrets in plaintext. The audit log records this.")

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code attune application variables}. */
-@Command(description = "Print the configuration of an application as environment variables.")
+@Command(description = "Print an application's configuration as environment variables.")
 public final class EnvCommand extends BaseCommand implements StartsApplication {
     @Parameters(paramLabel = "ENV/APP", description = "The application, for example prod/orders.")
     String place = "";
@@ -38,7 +38,7 @@ public final class EnvCommand extends BaseCommand implements StartsApplication {
             names = "--format",
             paramLabel = "FORMAT",
             defaultValue = "shell",
-            description = "The format of the variables: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+            description = "Syntax: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     Syntax syntax = Syntax.shell;
 
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Add this prefix to every variable name.")

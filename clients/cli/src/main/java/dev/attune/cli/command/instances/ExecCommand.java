@@ -42,26 +42,23 @@ public final class ExecCommand extends BaseCommand {
     @Mixin
     SubscriptionOptions subscription = new SubscriptionOptions();
 
-    @Option(
-            names = "--pristine",
-            description = "Give the program only PATH and the configuration, not the other variables of this shell.")
+    @Option(names = "--pristine", description = "Pass only PATH and the configuration, no other variables.")
     boolean pristine;
 
     @Option(
             names = "--signal",
             paramLabel = "NAME",
-            description = "Send this signal when the configuration changes, for example HUP, instead of restarting.")
+            description = "On a change, send this signal, such as HUP, instead of restarting.")
     @Nullable String signal;
 
-    @Option(names = "--once", description = "Do not restart the program when the configuration changes.")
+    @Option(names = "--once", description = "Do not restart on a change.")
     boolean once;
 
     @Option(
             names = "--splay",
             paramLabel = "SECONDS",
             defaultValue = "0",
-            description =
-                    "Wait a random time, at most this long, before restarting, so that not all instances restart at once.")
+            description = "Spread the instances' restarts randomly over this time.")
     int splaySeconds;
 
     @Option(
@@ -74,8 +71,8 @@ public final class ExecCommand extends BaseCommand {
     @Option(
             names = "--settle",
             paramLabel = "SECONDS",
-            description = "How long a restarted program must stay up once it is ready (default: 10, or 30 if it has"
-                    + " neither --health nor a port).")
+            description =
+                    "How long a restarted program must stay up once ready (default: 10, or 30 without --health or a port).")
     @Nullable Integer settleSeconds;
 
     @Option(

@@ -11,6 +11,7 @@ import dev.attune.cli.command.support.FileArgument;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.KeyEffectText;
 import dev.attune.cli.output.Table;
+import dev.attune.model.config.Coordinate;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,9 +38,7 @@ public final class InstanceCommands {
                         "The application, for example prod/orders. With --restart-required, ENV alone means all applications.")
         String address = "";
 
-        @Option(
-                names = "--restart-required",
-                description = "List only the instances that need a restart, and the keys that require it.")
+        @Option(names = "--restart-required", description = "Only instances that need a restart, and for which keys.")
         boolean restartRequired;
 
         @Override
@@ -74,14 +73,14 @@ public final class InstanceCommands {
                                 each.info().follower() ? "not reported" : file.state(),
                                 orEmpty(file.reason()),
                                 KeyEffectText.summarize(file));
-                return context.show(table);
+                return context.show(table.omitIfAll("OVERLAY", Coordinate.DEFAULT_CLUSTER));
             });
             return 0;
         }
     }
 
     /** The {@code impact} command. */
-    @Command(description = "List the running instances that a change of a file would affect.")
+    @Command(description = "List the running instances that a file's change would affect.")
     public static final class Impact extends BaseCommand {
         @Mixin
         FileArgument argument = new FileArgument();

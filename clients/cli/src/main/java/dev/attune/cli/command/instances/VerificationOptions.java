@@ -11,8 +11,7 @@ final class VerificationOptions {
     @Option(
             names = "--check",
             paramLabel = "COMMAND",
-            description = "Shell command that validates a release before it is used. This instance accepts the"
-                    + " release if the command exits with code 0.")
+            description = "Shell command that validates a release before use. Exit code 0 accepts it.")
     @Nullable String check;
 
     @Option(

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code watch} command. */
 @Command(
         description = {
-            "Print configuration changes of an application as they happen.",
+            "Print an application's changes as they happen.",
             "This command only observes, so it does not vote to accept or reject a release during a rollout. To apply the changes, use attune agent or attune exec."
         })
 public final class WatchCommand extends BaseCommand {

@@ -102,7 +102,7 @@ public final class KvCommands {
         @Option(
                 names = "--if-revision",
                 paramLabel = "R",
-                description = "Write only if the key was last changed at this revision. Use 0 to require a new key.")
+                description = "Write only if the key last changed at this revision; 0 requires a new key.")
         @Nullable Long ifRevision;
 
         @Override
@@ -139,11 +139,7 @@ public final class KvCommands {
 
     @Command(description = "List keys with their values.")
     static final class ListKeys extends BaseCommand {
-        @Parameters(
-                index = "0",
-                arity = "0..1",
-                paramLabel = "PREFIX",
-                description = "Only keys that start with this (default: all keys).")
+        @Parameters(index = "0", arity = "0..1", paramLabel = "PREFIX", description = "Only keys with this prefix.")
         String prefix = "";
 
         @Option(

@@ -24,14 +24,10 @@ import picocli.CommandLine.Parameters;
 final class KvWatchCommand extends BaseCommand {
     private String lastId = "";
 
-    @Parameters(
-            index = "0",
-            arity = "0..1",
-            paramLabel = "PREFIX",
-            description = "Only keys that start with this (default: all keys).")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "PREFIX", description = "Only keys with this prefix.")
     String prefix = "";
 
-    @Option(names = "--exact", description = "Treat PREFIX as a complete key, and watch only that key.")
+    @Option(names = "--exact", description = "Watch only the key PREFIX itself.")
     boolean exact;
 
     @Option(

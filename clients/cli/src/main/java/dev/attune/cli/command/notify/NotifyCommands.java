@@ -75,7 +75,7 @@ public final class NotifyCommands {
                 : String.join("\n", origins);
     }
 
-    @Command(description = "Add destinations to the notification allowlist, and print the allowlist.")
+    @Command(description = "Add destinations to the notification allowlist, and print it.")
     static final class Allow extends BaseCommand {
         @Parameters(
                 paramLabel = "ORIGIN",
@@ -125,13 +125,13 @@ public final class NotifyCommands {
         @Option(
                 names = "--url-file",
                 paramLabel = "FILE",
-                description = "Read the URL from this file, or from standard input for -.")
+                description = "The file with the URL; - reads standard input.")
         @Nullable String urlFile;
 
         @Option(
                 names = "--signing-key-file",
                 paramLabel = "FILE",
-                description = "Read the signing key from this file, or from standard input for -.")
+                description = "The file with the signing key; - reads standard input.")
         @Nullable String keyFile;
 
         @Option(
@@ -158,8 +158,7 @@ public final class NotifyCommands {
         @Option(
                 names = "--console-url",
                 paramLabel = "URL",
-                description =
-                        "The address of the console for links; '' for no links (default: the address that this command uses).")
+                description = "The console's address for links; '' for none (default: this command's endpoint).")
         @Nullable String consoleUrl;
 
         @Override
@@ -233,7 +232,7 @@ public final class NotifyCommands {
         }
     }
 
-    @Command(description = "List the notification channels of an environment.")
+    @Command(description = "List an environment's notification channels.")
     static final class ListChannels extends BaseCommand {
         @Parameters(paramLabel = "ENV", description = "The environment.")
         String environment = "";
@@ -273,7 +272,7 @@ public final class NotifyCommands {
         }
     }
 
-    @Command(description = "Send a test notification. Fails if the receiver does not accept it.")
+    @Command(description = "Send a test notification, and fail unless it is accepted.")
     static final class TestChannel extends BaseCommand {
         @Parameters(paramLabel = "ENV/NAME", description = "The channel.")
         String address = "";

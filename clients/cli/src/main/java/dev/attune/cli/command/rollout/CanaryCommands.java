@@ -42,7 +42,8 @@ public final class CanaryCommands {
     private CanaryCommands() {}
 
     public static CommandLine create() {
-        CommandLine canary = CommandGroup.create("canary", "Release a file to selected instances first.");
+        CommandLine canary =
+                CommandGroup.create("canary", "Manage canary rules, which give selected instances other values.");
         canary.addSubcommand("set", new SetRule());
         canary.addSubcommand("list", new ListRules());
         canary.addSubcommand("release", new Promote());
@@ -94,7 +95,7 @@ public final class CanaryCommands {
                 context, file.environment(), new ChangeRequest(message, List.of(edit)).withIntent(intended.isGiven()));
     }
 
-    @Command(description = "Release a canary version of a file to selected instances.")
+    @Command(description = "Create or change a canary rule: other content for selected instances.")
     static final class SetRule extends BaseCommand {
         @Mixin
         FileArgument argument = new FileArgument();
@@ -105,8 +106,8 @@ public final class CanaryCommands {
         @Option(
                 names = {"-f", "--file"},
                 paramLabel = "FILE",
-                description = "The content for the matching instances; - reads standard input. Omit it to keep the"
-                        + " content of an existing rule and change only which instances match.")
+                description =
+                        "The rule's content; - reads standard input. Without it, an existing rule keeps its content.")
         @Nullable String source;
 
         @Option(
@@ -130,15 +131,13 @@ public final class CanaryCommands {
         @Option(
                 names = "--percent",
                 paramLabel = "N",
-                description = "Only this percentage of the matching instances. The same instances are always selected.")
+                description = "Only this percentage of the matching instances, always the same ones.")
         @Nullable Double percent;
 
         @Option(
                 names = "--position",
                 paramLabel = "N",
-                description =
-                        "Position among the rules of the file; 0 is first. The first rule that matches an instance"
-                                + " applies.")
+                description = "Position among the file's rules, from 0. The first match applies.")
         @Nullable Integer position;
 
         @Option(
@@ -193,7 +192,7 @@ public final class CanaryCommands {
         }
     }
 
-    @Command(description = "List the canary rules of a file, in evaluation order.")
+    @Command(description = "List a file's canary rules, in evaluation order.")
     static final class ListRules extends BaseCommand {
         @Mixin
         FileArgument argument = new FileArgument();
@@ -217,7 +216,7 @@ public final class CanaryCommands {
         }
     }
 
-    @Command(description = "Release the canary version of a file to all instances, and delete the canary rule.")
+    @Command(description = "Release a canary rule's content to all instances, and delete the rule.")
     static final class Promote extends BaseCommand {
         @Mixin
         FileArgument argument = new FileArgument();
@@ -225,10 +224,7 @@ public final class CanaryCommands {
         @Parameters(index = "1", paramLabel = "RULE", description = "The name of the rule.")
         String rule = "";
 
-        @Option(
-                names = "--force",
-                description =
-                        "Release the canary content without a vote, even if an instance rejects it, or it overwrites a newer release of the file.")
+        @Option(names = "--force", description = "Release without a vote, even over a newer release of the file.")
         boolean force;
 
         @Option(
@@ -262,9 +258,7 @@ public final class CanaryCommands {
         }
     }
 
-    @Command(
-            description =
-                    "Delete a canary rule. The canary instances switch back to the file's current non-canary release.")
+    @Command(description = "Delete a canary rule. Its instances get the file's current release.")
     static final class Drop extends BaseCommand {
         @Mixin
         FileArgument argument = new FileArgument();

@@ -100,7 +100,7 @@ public final class ChangeCommands {
                             case "submit" -> "Submit a draft change request for approval.";
                             case "approve" -> "Approve another user's change request.";
                             case "reject" -> "Reject a change request.";
-                            case "close" -> "Close a change request that is no longer wanted.";
+                            case "close" -> "Close an unwanted change request.";
                             default -> "Reopen a change request as a draft, and remove its approvals.";
                         });
         return command;
@@ -134,7 +134,7 @@ public final class ChangeCommands {
 
     @Command(
             description =
-                    "Draft a change request for one or more files. The files are validated immediately. Approvals also cover the rollout options, --at and --intended.")
+                    "Draft and validate a change request for one or more files. Approvals also cover the rollout options, --at and --intended.")
     static final class Create extends BaseCommand {
         @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
         String environment = "";
@@ -142,7 +142,7 @@ public final class ChangeCommands {
         @Option(
                 names = "--put",
                 paramLabel = "APP[/OVERLAY]/FILE=LOCAL",
-                description = "Replace this file with a local file, or create it. Repeatable.")
+                description = "Create or replace this file from a local one. Repeatable.")
         Map<String, String> puts = new LinkedHashMap<>();
 
         @Option(
@@ -157,17 +157,16 @@ public final class ChangeCommands {
         @Option(
                 names = "--plaintext",
                 description =
-                        "With --put: store a value without {secret} in plaintext, even if it is a credential or replaces a secret.")
+                        "With --put: keep values without {secret} in plaintext, even credentials and former secrets.")
         boolean plaintext;
 
-        @Option(names = "--submit", description = "Also submit the change request for approval.")
+        @Option(names = "--submit", description = "Also submit it for approval.")
         boolean submit;
 
         @Option(
                 names = "--at",
                 paramLabel = "TIME",
-                description =
-                        "Request the release at this time, for example 'tomorrow 2am', now+6h or 2026-12-24T18:00:00Z.")
+                description = "Request a release time: 'tomorrow 2am', now+6h or 2026-12-24T18:00:00Z.")
         @Nullable String at;
 
         @Mixin
@@ -222,12 +221,12 @@ public final class ChangeCommands {
         }
     }
 
-    @Command(name = "list", description = "List the change requests of an environment.")
+    @Command(name = "list", description = "List an environment's change requests.")
     static final class ListAll extends BaseCommand {
         @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
         String environment = "";
 
-        @Option(names = "--open", description = "Only requests that are not released or rejected.")
+        @Option(names = "--open", description = "Omit released and rejected requests.")
         boolean open;
 
         @Option(
@@ -236,7 +235,7 @@ public final class ChangeCommands {
                 description = "Number of requests to show, newest first (default: all).")
         int limit = Integer.MAX_VALUE;
 
-        @Option(names = "--before", paramLabel = "CHANGE", description = "Only requests that are older than this one.")
+        @Option(names = "--before", paramLabel = "CHANGE", description = "Only requests older than this one.")
         @Nullable String before;
 
         @Override
@@ -261,7 +260,7 @@ public final class ChangeCommands {
         }
     }
 
-    @Command(description = "Show a change request with the diff of each file.")
+    @Command(description = "Show a change request with its diffs.")
     static final class Show extends BaseCommand {
         @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
         String environment = "";
@@ -375,7 +374,7 @@ public final class ChangeCommands {
         @Option(
                 names = "--digest",
                 paramLabel = "SHA256",
-                description = "Approve only if the change still has this digest, which attune change show prints.")
+                description = "Approve only if attune change show still prints this digest.")
         String digest = "";
 
         Step(String step) {
@@ -435,10 +434,9 @@ public final class ChangeCommands {
 
     @Command(
             description = {
-                "Release an approved change request. All files are released at once, unless the author requested a rollout or a rollout policy applies.",
+                "Release an approved change request. All files change at once, unless its author or a policy requires a rollout.",
                 "--strategy starts a rollout where no approvals are required. With --wait, the"
-                        + " command exits with 0 if the rollout was released, 8 if it was refused and 9 if it was"
-                        + " rolled back."
+                        + " command exits with 0 if the rollout was released, 8 if it was refused and 9 if it was stopped or undone."
             })
     static final class Release extends BaseCommand {
         @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
@@ -517,9 +515,7 @@ public final class ChangeCommands {
         }
     }
 
-    @Command(
-            description =
-                    "Schedule the release of an approved change request. Omit --at to cancel the scheduled release.")
+    @Command(description = "Schedule an approved change request's release. Without --at, cancel it.")
     static final class Schedule extends BaseCommand {
         @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
         String environment = "";
@@ -530,7 +526,7 @@ public final class ChangeCommands {
         @Option(
                 names = "--at",
                 paramLabel = "TIME",
-                description = "When to release it, for example 'tomorrow 2am', now+6h or 2026-12-24T18:00:00Z.")
+                description = "The release time: 'tomorrow 2am', now+6h or 2026-12-24T18:00:00Z.")
         @Nullable String at;
 
         @Override

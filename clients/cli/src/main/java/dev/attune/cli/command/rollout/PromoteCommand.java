@@ -64,18 +64,18 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
             names = "--key",
             paramLabel = "PATTERN",
             description =
-                    "Copy only this key of the file and the keys below it, even if it has always differed; * matches anything. Repeatable.")
+                    "Copy only this key and those below it, even if it has always differed; * matches anything. Repeatable.")
     List<String> keys = new ArrayList<>();
 
     @Option(names = "--prune", description = "Also remove the keys that only the target has.")
     boolean prune;
 
-    @Option(names = "--dry-run", description = "Show and validate the plan, and change nothing.")
+    @Option(names = "--dry-run", description = "Only show and validate the plan.")
     boolean dryRun;
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask for confirmation in a terminal.")
+            description = "Skip the confirmation.")
     boolean yes;
 
     @Mixin

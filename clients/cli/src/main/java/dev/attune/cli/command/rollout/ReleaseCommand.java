@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = {
             "Release files in an all-or-nothing or staged rollout.",
-            "Without stages, or with --wait, it exits with 0 if the rollout was released, 8 if it was refused and 9 if it was rolled back. Otherwise, 0 means only that it has started."
+            "Without stages, or with --wait, it exits with 0 if the rollout was released, 8 if it was refused and 9 if it was stopped or undone. Otherwise, 0 means only that it has started."
         })
 public final class ReleaseCommand extends BaseCommand implements CreatesNames {
     @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
@@ -38,13 +38,13 @@ public final class ReleaseCommand extends BaseCommand implements CreatesNames {
     @Option(
             names = "--put",
             paramLabel = "APP[/OVERLAY]/FILE=LOCAL",
-            description = "Replace this file with a local file, or create it. Repeatable.")
+            description = "Create or replace this file from a local one. Repeatable.")
     Map<String, String> puts = new LinkedHashMap<>();
 
     @Option(
             names = "--rollback",
             paramLabel = "APP[/OVERLAY]/FILE=RELEASE",
-            description = "Roll back a file to an earlier release. Repeatable.")
+            description = "Restore an earlier release. Repeatable.")
     Map<String, Long> rollbacks = new LinkedHashMap<>();
 
     @Option(

@@ -19,14 +19,14 @@ import picocli.CommandLine.Parameters;
 /** The command {@code attune repeat}. */
 @Command(
         description = {
-            "Repeat a write that Attune has rolled back or undone.",
+            "Repeat a write that Attune has stopped or undone.",
             "Later writes of other keys stay. If the environment requires approvals, a change request is submitted."
         })
 public final class RepeatCommand extends BaseCommand {
     @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
     String environment = "";
 
-    @Option(names = "--write", paramLabel = "N", description = "The number of the write, from attune history.")
+    @Option(names = "--write", paramLabel = "N", description = "The write, from attune history.")
     @Nullable Long write;
 
     @Option(names = "--rollout", paramLabel = "N", description = "Instead of --write: the number of its rollout.")

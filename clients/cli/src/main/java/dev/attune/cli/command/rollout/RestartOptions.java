@@ -14,7 +14,7 @@ final class RestartOptions {
     @Option(
             names = "--restart-batch",
             paramLabel = "N",
-            description = "How many instances restart at the same time (default: 1).")
+            description = "How many instances restart at once (default: 1).")
     @Nullable Integer batch;
 
     @Option(

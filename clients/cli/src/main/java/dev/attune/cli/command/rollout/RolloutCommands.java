@@ -41,11 +41,10 @@ public final class RolloutCommands {
         rollout.addSubcommand("list", new ListAll());
         rollout.addSubcommand("show", new Show());
         rollout.addSubcommand("watch", new Watch());
-        rollout.addSubcommand(
-                "pause", step("pause", "Pause a rollout. A paused rollout can still roll back automatically."));
+        rollout.addSubcommand("pause", step("pause", "Pause a rollout. Attune can still stop it."));
         rollout.addSubcommand("resume", step("resume", "Resume a paused rollout."));
         rollout.addSubcommand("advance", step("promote", "Start the next rollout stage now."));
-        rollout.addSubcommand("abort", step("abort", "Abort a rollout and restore the previous releases."));
+        rollout.addSubcommand("abort", step("abort", "Stop a rollout, and restore the previous releases."));
         return rollout;
     }
 
@@ -78,7 +77,7 @@ public final class RolloutCommands {
         }
     }
 
-    @Command(description = "List the rollouts of an environment, newest first.")
+    @Command(description = "List an environment's rollouts, newest first.")
     static final class ListAll extends BaseCommand {
         @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
         String environment = "";
@@ -172,7 +171,7 @@ public final class RolloutCommands {
     @Command(
             description = {
                 "Follow a rollout until it ends.",
-                "Exits with 0 if the rollout was released, 8 if it was refused and 9 if it was rolled back."
+                "Exits with 0 if the rollout was released, 8 if it was refused and 9 if it was stopped or undone."
             })
     static final class Watch extends BaseCommand {
         @CommandLine.Mixin

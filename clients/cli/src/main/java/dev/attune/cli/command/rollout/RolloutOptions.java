@@ -61,8 +61,7 @@ final class RolloutOptions {
     @Option(
             names = "--stage",
             paramLabel = "N|N%[:SECONDS]",
-            description = "staged: add a stage of N instances or N percent of them. The stage lasts at least"
-                    + " SECONDS. Example: 10%%:60."
+            description = "staged: add a stage of N instances or N percent, for at least SECONDS, as in 10%%:60."
                     + " Repeatable.")
     List<String> stages = new ArrayList<>();
 
@@ -70,11 +69,10 @@ final class RolloutOptions {
             names = "--guard",
             paramLabel = "GUARD",
             description = {
-                "staged: roll back if this metric gets worse. GUARD is default (errors, latency and"
+                "staged: stop if this metric gets worse. GUARD is default (errors, latency and"
                         + " throughput of HTTP requests), NAME=EXPRESSION, NAME=counts:EVENTS/TOTAL,"
                         + " NAME=promql:QUERY, NAME=alert:ALERT or new-errors. Repeatable.",
-                "Add ;margin=10%% ;worse=up|down ;limit=2 to adjust the guard, or ;info to report without"
-                        + " rolling back."
+                "Add ;margin=10%% ;worse=up|down ;limit=2 to adjust it, or ;info to only report."
             })
     List<String> guards = new ArrayList<>();
 
@@ -87,9 +85,7 @@ final class RolloutOptions {
     @Option(
             names = "--on-inconclusive",
             paramLabel = "WHAT",
-            description = "staged: the action if a stage times out before its metric checks have a result. Use"
-                    + " hold (wait"
-                    + " for a person) or revert.")
+            description = "staged: if a stage times out without a verdict, hold (wait for a person) or revert (stop).")
     @Nullable Inconclusive inconclusive;
 
     @Option(
@@ -101,36 +97,33 @@ final class RolloutOptions {
     @Option(
             names = "--lost-after",
             paramLabel = "SECONDS",
-            description = "How long an instance may be disconnected before the rollout marks it as lost (default: 20).")
+            description = "When a disconnected instance counts as lost (default: 20).")
     double lostAfter = 20;
 
     @Option(
             names = "--if-busy",
             paramLabel = "ACTION",
             description =
-                    "If another rollout is changing one of the files: ${COMPLETION-CANDIDATES} (default: refuse). With queue, an edit of other keys keeps the command waiting until that rollout has ended.")
+                    "If another rollout is changing one of the files: ${COMPLETION-CANDIDATES} (default: refuse). With queue, an edit of other keys makes the command wait for that rollout.")
     @Nullable IfBusy ifBusy;
 
-    @Option(
-            names = "--webhook",
-            paramLabel = "URL",
-            description = "Send the result to this URL when the rollout has ended.")
+    @Option(names = "--webhook", paramLabel = "URL", description = "Send the rollout's result to this URL.")
     @Nullable String webhook;
 
     @Option(
             names = "--restart",
             negatable = true,
             description =
-                    "Restart the instances on which a changed key is not live, one at a time, and roll back if one does not start. Only instances that have opted in are restarted.")
+                    "Restart opted-in instances on which a changed key is not live, one at a time. Stop or undo the write if one does not start.")
     @Nullable Boolean restart;
 
     @Mixin
     RestartOptions restarts = new RestartOptions();
 
-    @Option(names = "--wait", description = "Wait until the rollout has ended, even if it has stages or is queued.")
+    @Option(names = "--wait", description = "Wait for the end, even of a staged or queued rollout.")
     boolean wait;
 
-    @Option(names = "--no-wait", description = "Return when the rollout has started, even if it has no stages.")
+    @Option(names = "--no-wait", description = "Return once the rollout has started, even without stages.")
     boolean noWait;
 
     /** Returns whether the command waits for the end. A rollout without stages takes no longer than an ordinary write, unless it is queued. */

@@ -8,7 +8,7 @@ public final class EmergencyOption {
     @Option(
             names = "--emergency",
             description =
-                    "Release past approvals, freezes and hung instances, and stop a rollout of the same keys. Needs a reason (-m) and the permission emergency. It is audited and announced.")
+                    "Release past approvals, freezes and hung instances, and stop a rollout of the same keys. Needs -m and the permission emergency. Audited and announced.")
     private boolean emergency;
 
     public boolean isGiven() {

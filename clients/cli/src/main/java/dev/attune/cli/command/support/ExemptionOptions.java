@@ -8,8 +8,7 @@ import picocli.CommandLine.Option;
 public final class ExemptionOptions {
     @Option(
             names = "--plaintext",
-            description =
-                    "Store a value without {secret} in plaintext, even if it is a credential or replaces a secret.")
+            description = "Keep values without {secret} in plaintext, even credentials and former secrets.")
     private boolean plaintext;
 
     @Mixin

@@ -14,7 +14,7 @@ public final class GlobalOptions {
             names = "--endpoints",
             scope = ScopeType.INHERIT,
             paramLabel = "URL[,URL…]",
-            description = "Addresses of one or more nodes.")
+            description = "The nodes' addresses.")
     public @Nullable String endpoints;
 
     @Option(
@@ -35,7 +35,7 @@ public final class GlobalOptions {
             names = "--ca",
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
-            description = "Trust the certificates in this PEM file (default: those that Java trusts).")
+            description = "The PEM certificates to trust (default: Java's).")
     public @Nullable Path authority;
 
     @Option(
@@ -52,7 +52,7 @@ public final class GlobalOptions {
             paramLabel = "CODE[:KEY]",
             split = ",",
             description =
-                    "Go on despite a refusal or a warning with this code, as in empty-content, or for one key or prefix, as in key-not-read:mail. Repeatable.")
+                    "Go on despite this refusal or warning, as in empty-content, or for one key or prefix: key-not-read:mail. Repeatable.")
     List<String> acceptedWarnings = new ArrayList<>();
 
     @Option(

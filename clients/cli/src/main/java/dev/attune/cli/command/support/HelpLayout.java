@@ -26,15 +26,25 @@ public final class HelpLayout {
 
     /** The commands that {@code attune --help} describes. It only names the others. */
     private static final List<Task> TASKS = List.of(
-            new Task("Everyday commands", List.of("set", "apply", "history", "rollback")),
-            new Task("Files", List.of("list", "get", "put", "edit", "unset", "diff", "file")),
+            new Task(
+                    "Start with these",
+                    List.of(
+                            "put",
+                            "get",
+                            "set",
+                            "apply",
+                            "instances",
+                            "history",
+                            "rollback",
+                            "environment",
+                            "token",
+                            "console")),
+            new Task("Files", List.of("list", "edit", "unset", "diff", "file")),
             new Task(
                     "Releases",
                     List.of("release", "rollout", "restart", "canary", "flag", "change", "promote", "repeat")),
-            new Task("Applications", List.of("instances", "exec", "agent", "metrics", "tune", "application")),
-            new Task(
-                    "Administration",
-                    List.of("server", "console", "cluster", "environment", "login", "user", "token", "audit")));
+            new Task("Applications", List.of("exec", "agent", "metrics", "tune", "application")),
+            new Task("Administration", List.of("server", "cluster", "login", "user", "audit")));
 
     /** The options that are listed first. */
     private static final Set<String> COMMON = Set.of("-f", "--message", "--dry-run", "--strategy", "--wait");

@@ -10,7 +10,7 @@ public final class RollbackOptions {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask for confirmation in a terminal.")
+            description = "Skip the confirmation.")
     boolean yes;
 
     @Mixin

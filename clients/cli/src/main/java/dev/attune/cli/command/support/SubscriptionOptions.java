@@ -49,27 +49,26 @@ public final class SubscriptionOptions {
     @Option(
             names = "--cache-dir",
             paramLabel = "DIR",
-            description = "The directory of the offline cache, which is used when no node responds (default: no"
-                    + " cache; for agent, DIR/.attune/cache).")
+            description =
+                    "The offline cache, used when no node responds (default: none; for agent, DIR/.attune/cache).")
     public @Nullable Path cache;
 
     @Option(
             names = "--id",
             paramLabel = "NAME",
-            description = "The id of this instance in rollouts and canary rules (default: the host name).")
+            description = "This instance's ID in rollouts and canary rules (default: the host name).")
     @Nullable String id;
 
     @Option(
             names = "--ip",
             paramLabel = "ADDRESS",
-            description = "The address of this instance (default: the local address that this host uses to reach"
-                    + " the node).")
+            description = "This instance's address (default: the one that reaches the node).")
     @Nullable String ip;
 
     @Option(
             names = {"--data-center", "--data-centre"},
             paramLabel = "NAME",
-            description = "The data center of this instance.")
+            description = "This instance's data center.")
     String dataCenter = "";
 
     @Option(names = "--label", paramLabel = "KEY=VALUE", description = "A label of this instance. Repeatable.")

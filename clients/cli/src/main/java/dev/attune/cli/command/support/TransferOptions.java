@@ -14,8 +14,7 @@ public final class TransferOptions {
     @Option(
             names = {"--undo-emergency", "--undo-rollback"},
             paramLabel = "KEY",
-            description =
-                    "Release this key although an emergency release, a rollback or a stopped rollout protects it; * for all. Repeatable.")
+            description = "Release this key despite an emergency release, an undo or a stop; * for all. Repeatable.")
     private List<String> undoEmergency = new ArrayList<>();
 
     public boolean copiesSecrets() {

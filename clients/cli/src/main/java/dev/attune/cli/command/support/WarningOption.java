@@ -27,7 +27,7 @@ public final class WarningOption {
 
     @Option(
             names = "--fail-on-warning",
-            description = "With --dry-run, exit with code 1 if there is a warning, or something was not checked.")
+            description = "With --dry-run, exit with 1 on a warning or anything unchecked.")
     boolean fails;
 
     @Spec(Spec.Target.MIXEE)

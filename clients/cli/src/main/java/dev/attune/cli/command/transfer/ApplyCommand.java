@@ -65,33 +65,28 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
     @Parameters(
             index = "0",
             paramLabel = "ENV[/APP]",
-            description = "The target. Omit it if the attune.json of a folder names the environment.")
+            description = "The target. Optional if a folder's attune.json names the environment.")
     String target = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "SOURCE",
-            description =
-                    "A folder, a zip file, the URL of a Git repository, or, with --from, the URL of a Nacos server"
-                            + " or Apollo portal.")
+            description = "A folder, zip file or Git URL; with --from, a Nacos or Apollo portal URL.")
     @Nullable String location;
 
-    @Option(names = "--dry-run", description = "Show and validate the plan, and change nothing.")
+    @Option(names = "--dry-run", description = "Only show and validate the plan.")
     boolean dryRun;
 
-    @Option(names = "--check", description = "Like --dry-run, but exit with code 10 if there are differences.")
+    @Option(names = "--check", description = "Like --dry-run, but exit with 10 if anything differs.")
     boolean check;
 
-    @Option(
-            names = "--prune",
-            description = "Delete files that were removed from the source. Files from other sources are retained.")
+    @Option(names = "--prune", description = "Delete files removed from the source. Other sources' files stay.")
     boolean prune;
 
     @Option(
             names = "--self-heal",
-            description =
-                    "Also overwrite the manual edits of keys that the source has not changed. Changed secrets stay.")
+            description = "Also overwrite manual edits of keys unchanged in the source. Changed secrets stay.")
     boolean selfHeal;
 
     @Option(
@@ -100,15 +95,12 @@ public final class ApplyCommand extends BaseCommand implements CreatesNames {
             description = "Delete this secret from the files whose source lacks it. Repeatable.")
     List<String> deleteSecrets = new ArrayList<>();
 
-    @Option(
-            names = "--split",
-            description = "If the plan is too large for one change, release it as several changes. This is not atomic.")
+    @Option(names = "--split", description = "Release a plan that is too large in several parts, not atomically.")
     boolean split;
 
     @Option(
             names = "--allow-older",
-            description =
-                    "Apply a Git commit although its history lacks the last applied one. This undoes the missing commits.")
+            description = "Apply a commit whose history lacks the last applied one, undoing the missing commits.")
     boolean allowOlder;
 
     @Option(names = "--no-diff", description = "List the files without their diffs.")

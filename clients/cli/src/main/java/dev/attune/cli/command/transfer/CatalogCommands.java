@@ -139,7 +139,7 @@ public final class CatalogCommands {
                 arity = "0..1",
                 fallbackValue = "true",
                 paramLabel = "true|false",
-                description = "Whether an application must be created before its first release.")
+                description = "Whether applications must be created explicitly.")
         @Nullable Boolean strict;
 
         Put(boolean isApplication, boolean creates) {
@@ -212,7 +212,7 @@ public final class CatalogCommands {
     }
 
     static final class Delete extends NamedCommand {
-        @Option(names = "--with-files", description = "Delete its files too. Required if it still has files.")
+        @Option(names = "--with-files", description = "Delete its files too. Required if it has any.")
         boolean withFiles;
 
         @Option(names = "--force", description = "Continue even if instances use the files.")
@@ -230,9 +230,7 @@ public final class CatalogCommands {
         }
     }
 
-    @Command(
-            description =
-                    "Show or set whether you must create an environment explicitly before you can write files to it.")
+    @Command(description = "Show or set whether environments must be created before their first write.")
     static final class Strict extends BaseCommand {
         private static final ApiPath PATH = ApiPath.of("catalog", "settings");
 

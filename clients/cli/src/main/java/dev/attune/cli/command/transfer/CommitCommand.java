@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 /** Writes an environment to a branch. */
 @Command(
         description = {
-            "Commit the current files of an environment to a git branch.",
+            "Commit an environment's current files to a Git branch.",
             "Secret values stay encrypted. Files deleted in the environment are also deleted from the branch. No other files are deleted."
         })
 public final class CommitCommand extends BaseCommand {
@@ -42,10 +42,7 @@ public final class CommitCommand extends BaseCommand {
     @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
     String environment = "";
 
-    @Parameters(
-            index = "1",
-            paramLabel = "REPOSITORY",
-            description = "The address of the repository, as for git clone.")
+    @Parameters(index = "1", paramLabel = "REPOSITORY", description = "The address, as for git clone.")
     String address = "";
 
     @Mixin
@@ -60,8 +57,7 @@ public final class CommitCommand extends BaseCommand {
     @Option(
             names = "--author",
             paramLabel = "PERSON",
-            description =
-                    "The commit's author, as in git commit --author (default: GIT_AUTHOR_NAME and GIT_AUTHOR_EMAIL, or Attune).")
+            description = "As in git commit --author (default: GIT_AUTHOR_NAME and GIT_AUTHOR_EMAIL, or Attune).")
     @Nullable String author;
 
     @Override

@@ -17,7 +17,7 @@ final class EraseCommand extends CatalogCommands.NamedCommand {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask for confirmation. Required without a terminal.")
+            description = "Skip the confirmation. Required without a terminal.")
     boolean yes;
 
     EraseCommand(boolean isApplication) {

@@ -25,14 +25,14 @@ import picocli.CommandLine.Parameters;
 /** The {@code export} command, which exports an environment. */
 @Command(
         description = {
-            "Export the current files of an environment, with their settings, to a zip file.",
+            "Export an environment's current files and settings to a zip file.",
             "Secret values stay encrypted. To import the zip file, run: attune apply ENV FILE"
         })
 public final class ExportCommand extends BaseCommand {
     @Parameters(index = "0", paramLabel = "ENV[/APP]", description = "The environment, or one application of it.")
     String environment = "";
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "The zip file to create; it must not exist yet.")
+    @Parameters(index = "1", paramLabel = "FILE", description = "The zip file, which must not exist.")
     Path target = Path.of("");
 
     @Option(names = "--app", paramLabel = "NAME", description = "Export only this application.")

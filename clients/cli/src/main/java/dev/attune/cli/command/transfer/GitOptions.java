@@ -23,13 +23,13 @@ final class GitOptions {
     @Option(
             names = "--clone",
             paramLabel = "DIR",
-            description = "Git: where to keep a clone as a cache (default: below ~/.cache/attune/git).")
+            description = "Git: where to cache a clone (default: below ~/.cache/attune/git).")
     @Nullable Path folder;
 
     @Option(
             names = "--path",
             paramLabel = "FOLDER",
-            description = "Git: the folder of the repository that holds the files (default: its root).")
+            description = "Git: the folder with the files (default: the root).")
     String path = "";
 
     boolean isGiven() {

@@ -13,7 +13,7 @@ final class ImportSource extends SourceOptions {
     @Option(
             names = "--source",
             paramLabel = "NAME",
-            description = "The name under which the server tracks these files (default: derived from their location).")
+            description = "The server's name for this source (default: from its location).")
     @Nullable String name;
 
     /** Returns the routes of the source at a location. */

@@ -14,15 +14,13 @@ final class MirrorOptions {
     @Option(
             names = "--credential-file",
             paramLabel = "FILE",
-            description = "Nacos, Spring: the user name and password, separated by a colon. Apollo: a token of its"
-                    + " management API.")
+            description = "Nacos, Spring: USER:PASSWORD. Apollo: a management API token.")
     @Nullable Path credential;
 
     @Option(
             names = "--verify",
             description =
-                    "Nacos, Apollo, Spring: change nothing, and compare what each application gets from the two servers."
-                            + " Exits with code 10 if there are differences.")
+                    "Nacos, Apollo, Spring: only compare what each application gets from both servers. Exits with 10 if anything differs.")
     boolean verify;
 
     @Option(

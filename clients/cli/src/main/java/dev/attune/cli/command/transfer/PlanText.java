@@ -101,16 +101,10 @@ final class PlanText {
     static List<String> describe(PlanResult result, String environment) {
         Set<String> lines = new LinkedHashSet<>();
         result.withdrawn().forEach(id -> lines.add("Withdrew change " + id + ", which is obsolete."));
-        List<String> released = result.changes().stream()
-                .filter(PlanResult::isReleased)
-                .map(SourceChange::id)
-                .filter(id -> !id.isEmpty())
-                .toList();
-        if (!released.isEmpty())
-            lines.add(
-                    released.size() == 1
-                            ? "Released as change " + released.get(0) + "."
-                            : "Released " + released.size() + " changes.");
+        long released = result.changes().stream()
+                .filter(each -> PlanResult.isReleased(each) && !each.id().isEmpty())
+                .count();
+        if (released > 0) lines.add(released == 1 ? "Released." : "Released " + released + " changes.");
         for (SourceChange each : result.changes()) {
             String change = "Change " + each.id();
             switch (each.state()) {

@@ -17,7 +17,7 @@ final class PollOptions {
     @Option(
             names = "--listen",
             paramLabel = "HOST:PORT",
-            description = "With --watch: also poll whenever this address receives a request, such as a Git webhook.")
+            description = "With --watch: also poll on each request here, such as a Git webhook.")
     @Nullable String listen;
 
     void requireConsistent() {

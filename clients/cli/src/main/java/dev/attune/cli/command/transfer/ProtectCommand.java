@@ -29,8 +29,8 @@ import picocli.CommandLine.Parameters;
 /** Turns the protection of an environment on or off. */
 @Command(
         description = {
-            "Test each write on one canary first, and undo it if an application gets worse.",
-            "One instance gets the value for about 90 seconds, and is compared with the others. If it gets worse, the write is rolled back.",
+            "Test each write on a canary, and stop or undo it if an application gets worse.",
+            "One instance gets the value for about 90 seconds, and is compared with the others. If it gets worse, the write is stopped.",
             "An application needs two instances, some traffic and metrics: in Spring Boot, Actuator and a token with the permission report."
                     + " The output says what each application gets.",
             "For the manual's page, run: attune help protection"

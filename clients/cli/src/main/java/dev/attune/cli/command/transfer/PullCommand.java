@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
 /** Writes the manual edits of an environment into the folder that is applied to it. */
 @Command(
         description = {
-            "Write the manual edits of an environment into a folder that you apply to it.",
+            "Write an environment's manual edits into its source folder.",
             "Changes only the edited keys, in the folder's own files. A secret is written as {secret}, without its value."
         })
 public final class PullCommand extends BaseCommand {

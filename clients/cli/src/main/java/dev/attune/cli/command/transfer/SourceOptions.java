@@ -19,7 +19,7 @@ abstract class SourceOptions {
     @Option(
             names = "--from",
             paramLabel = "SYSTEM",
-            description = "The system that the files come from: attune, apollo, nacos or spring (default: attune).")
+            description = "The source's system: attune, apollo, nacos or spring (default: attune).")
     SourceSystem form = SourceSystem.ATTUNE;
 
     @Option(
@@ -31,8 +31,7 @@ abstract class SourceOptions {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description =
-                    "Spring: import this profile too, besides the one with the same name as ENV, or else default. Repeatable.")
+            description = "Spring: import this profile too, besides the one named ENV, or else default. Repeatable.")
     Set<String> profiles = new LinkedHashSet<>();
 
     @Option(

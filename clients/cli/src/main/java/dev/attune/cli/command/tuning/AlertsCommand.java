@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** The command {@code attune metrics alerts}. */
-@Command(description = "List the firing alerts that an Alertmanager has reported.")
+@Command(description = "List the firing alerts from Alertmanager.")
 final class AlertsCommand extends BaseCommand {
     @Mixin
     TuneCommands.ApplicationArgument which = new TuneCommands.ApplicationArgument();

@@ -93,7 +93,7 @@ public final class SignalCommands {
 
     @Command(
             description = {
-                "List the metrics of an application.",
+                "List an application's metrics.",
                 "Attune starts recording a metric's history when the metric is first queried. Recording stops an hour after the last query. If a metric is not being recorded, only its latest value is available."
             })
     static final class ListAll extends BaseCommand {
@@ -275,9 +275,7 @@ public final class SignalCommands {
         }
     }
 
-    @Command(
-            description =
-                    "List the instances and other sources that send metrics and logs. Also shows which config releases each source uses.")
+    @Command(description = "List the senders of metrics and logs, with their releases.")
     static final class Sources extends BaseCommand {
         @Mixin
         MetricsArgument which = new MetricsArgument();
@@ -315,7 +313,7 @@ public final class SignalCommands {
 
     @Command(
             description = {
-                "Record that a new version of the application's code is being deployed.",
+                "Record the start of a code deployment.",
                 "For ten minutes, rollout metric checks (guards) make no decisions, because the deployment itself could"
                         + " change the metrics. If instances report their service.version, you do not need this command."
             })
@@ -343,7 +341,7 @@ public final class SignalCommands {
 
     @Command(
             description = {
-                "Configure scrape targets and metric history. Attune records the history of the metrics that you select, even when nobody queries them.",
+                "Configure scrape targets and metric history.",
                 "Without options, the command prints the settings. An option replaces its own setting, and leaves the others as they are."
             })
     static final class Settings extends BaseCommand implements CreatesNames {
@@ -353,13 +351,13 @@ public final class SignalCommands {
         @Option(
                 names = "--keep",
                 paramLabel = "SELECTOR",
-                description = "Always keep the history of this metric. Repeatable.")
+                description = "Keep this metric's history even when nobody queries it. Repeatable.")
         List<String> keep = new ArrayList<>();
 
         @Option(
                 names = "--target",
                 paramLabel = "INSTANCE=URL",
-                description = "Fetch the metrics of an instance from this URL, like Prometheus. Repeatable.")
+                description = "Scrape an instance at this URL. Repeatable.")
         Map<String, String> targets = new LinkedHashMap<>();
 
         @Option(

@@ -51,14 +51,9 @@ public final class TuneCommands {
         tune.addSubcommand("approve", step("approve", "Approve a value that a tuning policy proposes."));
         tune.addSubcommand(
                 "reject",
-                step(
-                        "reject",
-                        "Reject a value that a tuning policy proposes. The policy cannot propose the rejected value again for at least 10 minutes."));
+                step("reject", "Reject a tuning policy's proposal, and block that value for at least 10 minutes."));
         tune.addSubcommand(
-                "revert",
-                step(
-                        "revert",
-                        "Revert a tuning policy's change. The policy cannot repeat the change for at least 10 minutes."));
+                "revert", step("revert", "Undo a tuning policy's change, and block it for at least 10 minutes."));
         tune.addSubcommand("pin", new TuneControlCommands.Pin());
         tune.addSubcommand("unpin", new TuneControlCommands.Unpin());
         tune.addSubcommand("pins", new TuneControlCommands.Pins());
@@ -113,7 +108,7 @@ public final class TuneCommands {
         return ApiPath.application(environment, application).resolve("tune");
     }
 
-    @Command(description = "List the tuning policies of an environment.")
+    @Command(description = "List an environment's tuning policies.")
     static final class ListAll extends BaseCommand {
         @Parameters(index = "0", paramLabel = "ENV", description = "The environment.")
         String environment = "";

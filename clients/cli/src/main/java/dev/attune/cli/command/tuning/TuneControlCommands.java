@@ -64,23 +64,21 @@ final class TuneControlCommands {
         return context.show(table);
     }
 
-    @Command(
-            description =
-                    "Pin a key so that tuning policies cannot change it. Append =VALUE to set the key before pinning it.")
+    @Command(description = "Pin a key so that tuning policies cannot change it.")
     static final class Pin extends BaseCommand {
         @CommandLine.Mixin
         TuneCommands.ApplicationArgument which = new TuneCommands.ApplicationArgument();
 
-        @Parameters(index = "1", paramLabel = "KEY[=VALUE]", description = "The key, and a value to set.")
+        @Parameters(
+                index = "1",
+                paramLabel = "KEY[=VALUE]",
+                description = "The key, and optionally a value to set first.")
         String key = "";
 
         @CommandLine.Mixin
         OverrideOptions terms = new OverrideOptions();
 
-        @Option(
-                names = "--file",
-                paramLabel = "FILE",
-                description = "The file that contains the key (default: application.yaml).")
+        @Option(names = "--file", paramLabel = "FILE", description = "The key's file (default: application.yaml).")
         @Nullable String file;
 
         @Option(names = "--overlay", paramLabel = "NAME", description = "The overlay of the file (default: default).")
@@ -151,9 +149,7 @@ final class TuneControlCommands {
         }
     }
 
-    @Command(
-            description =
-                    "Resume a paused tuning policy. Also resumes a policy that Attune stopped because its changes failed.")
+    @Command(description = "Resume a tuning policy that was paused, or stopped after failed changes.")
     static final class Resume extends BaseCommand {
         @CommandLine.Mixin
         TuneCommands.PolicyArgument which = new TuneCommands.PolicyArgument();

@@ -36,10 +36,7 @@ final class TuneReportCommands {
         @Parameters(index = "1", paramLabel = "KEY", description = "The key.")
         String key = "";
 
-        @Option(
-                names = "--file",
-                paramLabel = "FILE",
-                description = "The file that contains the key (default: application.yaml).")
+        @Option(names = "--file", paramLabel = "FILE", description = "The key's file (default: application.yaml).")
         @Nullable String file;
 
         @Option(names = "--overlay", paramLabel = "NAME", description = "The overlay of the file (default: default).")
@@ -102,7 +99,7 @@ final class TuneReportCommands {
         @Option(
                 names = "--overlay",
                 paramLabel = "NAME",
-                description = "The overlay of the file that contains the key (default: default).")
+                description = "The overlay of the key's file (default: default).")
         @Nullable String cluster;
 
         @Override

@@ -43,9 +43,7 @@ final class TuneSuggestCommand extends BaseCommand {
     @Mixin
     TuneCommands.ApplicationArgument which = new TuneCommands.ApplicationArgument();
 
-    @Option(
-            names = "--save",
-            description = "Release each policy as NAME.policy. If the config file lacks the tuned key, add the key.")
+    @Option(names = "--save", description = "Release each policy as NAME.policy. Adds the tuned key if it is missing.")
     boolean save;
 
     @Option(names = "--mode", paramLabel = "MODE", description = "recommend, approve or auto (default: recommend).")
@@ -55,7 +53,7 @@ final class TuneSuggestCommand extends BaseCommand {
             names = "--total",
             paramLabel = "N",
             description =
-                    "The maximum number of database connections across all instances (default: 80, or the present number if that is higher).")
+                    "The maximum number of database connections across all instances (default: 80, or the present number if higher).")
     @Nullable Integer total;
 
     @Option(

@@ -119,7 +119,7 @@ public final class TuneRoutes implements Routes {
                 "Agrees to a change that a policy asks for; it is made at once.",
                 this::approve);
         step(table, "reject", Verb.APPROVE, "Declines it; the value is blocked for a while.", this::reject);
-        step(table, "revert", Verb.ROLLBACK, "Takes a change of a policy back, and bars the value.", this::revert);
+        step(table, "revert", Verb.ROLLBACK, "Undoes a policy's change, and blocks the value.", this::revert);
         table.add(Route.post(POLICY + "/pause", Permission.PUBLISH, "pausePolicy", this::pause)
                 .needs(Verb.RELEASE)
                 .query("seconds", "for how long; until it is resumed when absent")

@@ -113,17 +113,18 @@ public final class TestServer implements AutoCloseable {
 
     /**
      * Gives a feature flag in the application's {@code flags.json} one value for all users, and waits as {@link #putAndAwait} does.
+     * The shared flags are in {@link FlagSources#SHARED_APPLICATION}.
      *
      * @param value a boolean, string, number or map
      */
     public synchronized void setFlag(String environment, String application, String flag, Object value) {
-        Bytes before =
-                readIfPresent(new Coordinate(environment, application, Coordinate.DEFAULT_CLUSTER, FlagSources.FILE));
-        putAndAwait(
-                environment,
-                application,
-                FlagSources.FILE,
-                ServerClassLoader.RUNTIME.setFlag(before, flag, value).toUtf8());
+        Coordinate file = new Coordinate(environment, application, Coordinate.DEFAULT_CLUSTER, FlagSources.FILE);
+        String text = ServerClassLoader.RUNTIME
+                .setFlag(readIfPresent(file), flag, value)
+                .toUtf8();
+        // The shared file has no instances of its own, but its write waits for those that read it.
+        if (FlagSources.isShared(file)) put(environment, application, FlagSources.FILE, text);
+        else putAndAwait(environment, application, FlagSources.FILE, text);
     }
 
     private Bytes readIfPresent(Coordinate file) {

@@ -53,6 +53,20 @@ final class TestServerTest {
     }
 
     @Test
+    void setFlag_ofTheSharedFile_returnsWhenItsReadersHaveIt(TestServer server) {
+        server.put("shared", "shop", FILE, "size: 1");
+        try (Config config = server.client()
+                .config(InstanceSpec.of("shop-1", "shared", "shop").readingFlags())) {
+            for (int limit = 1; limit <= 3; limit++) {
+                server.setFlag("shared", "flags", "limit", limit);
+
+                assertThat(config.text("flags:flags.json").orElseThrow().toUtf8())
+                        .containsIgnoringWhitespaces("{\"test\":" + limit + "}");
+            }
+        }
+    }
+
+    @Test
     void assertRefused_passesOnlyIfAnInstanceObjects(TestServer server) {
         server.put("test", "cart", FILE, "size: 1");
         try (Config config = server.config("cart-1", "test", "cart")) {

@@ -176,14 +176,9 @@ final class RunningWrite {
             messages.accept("no verdict yet; at most " + (planned + left) + " s left");
     }
 
-    /** Warns once of each application whose metrics cannot be read from Prometheus, while the writer can still stop the write. */
+    /** Warns once of each application whose metrics cannot be read from Prometheus, which delays or stops the write. */
     private void showGaps(RolloutResponse rollout) {
         RolloutInfo info = rollout.info();
-        // After a failed test, only evidence releases the write.
-        String advice = info.progress().stage() > 1
-                ? ""
-                : ". The write may be released unchecked. To stop it, run: attune rollout abort "
-                        + client.nameRollout(info.environment(), info.number());
         for (var stage : ApiValues.orEmpty(rollout.judged())) {
             if (stage.step() != info.progress().step()) continue;
             for (var each : stage.applications())
@@ -191,8 +186,7 @@ final class RunningWrite {
                         && each.reason().contains("Prometheus")
                         && shownGaps.add(each.application()))
                     messages.accept(SafeText.line("warning: the canary cannot judge " + each.application()
-                                    + " at present: " + each.reason())
-                            + advice);
+                            + " at present: " + each.reason()));
         }
     }
 

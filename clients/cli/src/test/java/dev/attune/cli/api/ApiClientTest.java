@@ -148,8 +148,7 @@ final class ApiClientTest {
 
         assertThat(messages)
                 .filteredOn(each -> each.startsWith("warning: "))
-                .containsExactly("warning: the canary cannot judge shop at present: Prometheus is unreachable."
-                        + " The write may be released unchecked. To stop it, run: attune rollout abort prod 1");
+                .containsExactly("warning: the canary cannot judge shop at present: Prometheus is unreachable");
     }
 
     private void serveJson(String path, String json) {

@@ -74,6 +74,8 @@ final class StageSequence {
         VerdictRecord verdict = input.verdict();
         if (verdict != null && verdict.at(record.step()) == Judgement.DOUBTFUL)
             return Optional.of(leaveUndecided("the guards cannot decide: " + verdict.reason()));
+        if (verdict != null && verdict.at(record.step()) == Judgement.UNTESTED)
+            return Optional.of(giveUp(verdict.detail()));
         if (input.elapsedMillis() < stage.minimumMillis() || isCanaryAway()) return Optional.empty();
         boolean passed = verdict != null && verdict.at(record.step()).passes();
         if (!passed && awaitsProtection(stage)) return Optional.empty();
@@ -127,9 +129,13 @@ final class StageSequence {
             case UNDO -> Moves.back(rollout, StopCause.INCONCLUSIVE, why, input.nowMillis());
             case PROCEED ->
                 record.isSecondTest()
-                        ? Moves.back(rollout, StopCause.UNTESTED, StepCause.UNTESTED.encode() + why, input.nowMillis())
+                        ? giveUp(why)
                         : enterNext(VerdictRecord.describe(Judgement.NOT_JUDGED, "the release: " + why));
         };
+    }
+
+    private Transition giveUp(String why) {
+        return Moves.back(rollout, StopCause.UNTESTED, StepCause.UNTESTED.encode() + why, input.nowMillis());
     }
 
     /** Returns why metrics say nothing about the release: a canary still runs with an old value. */

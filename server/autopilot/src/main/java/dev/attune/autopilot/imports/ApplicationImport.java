@@ -239,7 +239,7 @@ final class ApplicationImport {
         readMillis = nowMillis;
         wasCurrent &= !replays;
         requireArrivals(nowMillis);
-        return new MetricCoverage(heard, describe(matches.unmatched()), describe(matches.ambiguous()), "", true);
+        return new MetricCoverage(heard, describe(matches.unmatched()), describe(matches.ambiguous()), "", false, true);
     }
 
     /** The silence of all processes at once is a gap, and no harm. The delay may have grown, so the replay after the gap measures it again. */

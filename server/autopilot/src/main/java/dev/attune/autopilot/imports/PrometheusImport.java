@@ -71,6 +71,8 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
         final CompletableFuture<Void> prepared = new CompletableFuture<>();
         volatile boolean isOver;
         boolean isReading;
+        // Whether the last read has failed because of the query, so that a retry would fail too.
+        boolean isRefused;
         long untilMillis;
         long startedMillis;
         long succeededMillis;
@@ -216,6 +218,9 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
         long now = clock.millis();
         String server =
                 prometheus.findServer(session.scope.environment()).orElseThrow().toString();
+        session.isRefused = failure != null
+                && Problems.unwrap(failure) instanceof AttuneException cause
+                && (cause.code() == ErrorCode.INVALID_ARGUMENT || cause.code() == ErrorCode.TOO_LARGE);
         if (failure == null) {
             if (session.firstRead.isDone() && session.isInGap(now)) {
                 session.gapEndMillis = now;
@@ -249,7 +254,8 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
         Session session = findSession(scope);
         if (session == null) return Optional.empty();
         return session.isInGap(clock.millis())
-                ? Optional.of(new MetricCoverage(Set.of(), List.of(), List.of(), session.failure, true))
+                ? Optional.of(
+                        new MetricCoverage(Set.of(), List.of(), List.of(), session.failure, !session.isRefused, true))
                 : Optional.ofNullable(session.coverage);
     }
 

@@ -142,7 +142,7 @@ final class AppSignals {
                 unmatched.add(each.instance());
         }
         heard.retainAll(new HashSet<>(connected));
-        return new MetricCoverage(heard, unmatched, List.copyOf(ambiguous.keySet()), "", false);
+        return new MetricCoverage(heard, unmatched, List.copyOf(ambiguous.keySet()), "", false, false);
     }
 
     /** Replaces the imported metrics with these reports, which are the oldest first. */

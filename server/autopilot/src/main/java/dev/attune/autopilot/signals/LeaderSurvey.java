@@ -133,6 +133,7 @@ public final class LeaderSurvey implements TrafficSurvey {
                                 coverage.unmatched(),
                                 coverage.ambiguous(),
                                 coverage.outage(),
+                                coverage.isDown(),
                                 coverage.isFromPrometheus(),
                                 Visibility.isOnlyLog(log))));
     }

@@ -10,9 +10,15 @@ import java.util.Set;
  * @param unmatched a few senders or Prometheus targets that match no instance
  * @param ambiguous a few that match several instances, or share their instance with another
  * @param outage why Prometheus gave no metrics; empty if it did, or was not asked
+ * @param isDown whether waiting may end that outage, unlike a refused query or too many series
  */
 public record MetricCoverage(
-        Set<String> matched, List<String> unmatched, List<String> ambiguous, String outage, boolean isFromPrometheus) {
+        Set<String> matched,
+        List<String> unmatched,
+        List<String> ambiguous,
+        String outage,
+        boolean isDown,
+        boolean isFromPrometheus) {
     private static final int NAMED_MAX = 5;
 
     public MetricCoverage {

@@ -45,6 +45,7 @@ final class ProtectedStage {
     private static final int EARLY_PART_OF_STEP = 3;
 
     private final LeaderTraffic traffic;
+    private final LeaderSignalStore signals;
     private final TestedGuards teamGuards;
     private final Map<SignalScope, CanaryJudge> judges = new HashMap<>();
     // The steps of the rollout in which a canary was found idle.
@@ -57,6 +58,7 @@ final class ProtectedStage {
     private StageAssessment.@Nullable Blame blame;
 
     ProtectedStage(LeaderSignalStore signals) {
+        this.signals = signals;
         this.traffic = new LeaderTraffic(signals);
         this.teamGuards = new TestedGuards(traffic);
     }
@@ -96,12 +98,15 @@ final class ProtectedStage {
         boolean hasHistory = traffic.sinceMillis() <= nowMillis - steps.times(LeaderSurvey.HISTORY_STEPS);
         boolean mayReplace = record.kind() == RolloutKind.PROTECTED_WRITE && idleSteps.size() < REPLACEMENTS_MAX;
         SortedMap<SignalScope, Decision> decisions = new TreeMap<>();
-        // After a failed test, only evidence releases the write.
-        Judgement blind =
-                !overdue ? Judgement.WAITING : record.isSecondTest() ? Judgement.UNTESTED : Judgement.NOT_JUDGED;
         reviews.forEach((scope, review) -> {
             if (gaps.containsKey(scope) && !review.stage().verdict().rollsBack()) {
-                decisions.put(scope, new Decision(blind, review.stage().reason()));
+                // Only metrics that can never be read do not stop a first test.
+                Judgement end = record.isSecondTest() || !isRefused(scope) ? Judgement.UNTESTED : Judgement.NOT_JUDGED;
+                decisions.put(
+                        scope,
+                        new Decision(
+                                overdue ? end : Judgement.WAITING,
+                                review.stage().reason()));
                 return;
             }
             var stage = new CanaryJudge.Stage(
@@ -119,6 +124,13 @@ final class ProtectedStage {
         mayBeIntended = mayBeIntended(worst, canaries, steps.at(changedMillis), nowMillis);
         blame = new StageAssessment.Blame(worst.application(), mayBeIntended);
         return verdict;
+    }
+
+    private boolean isRefused(SignalScope scope) {
+        return signals.imports()
+                .readCoverage(scope)
+                .filter(each -> !each.outage().isEmpty() && !each.isDown())
+                .isPresent();
     }
 
     private boolean mayBeIntended(SignalScope scope, Set<String> canaries, long changedStep, long nowMillis) {
@@ -225,6 +237,9 @@ final class ProtectedStage {
             case WAITING, HELD, VANISHING, DOUBTFUL -> decision.reason();
             case IDLE -> canary + " " + decision.reason();
             case UNTESTED -> {
+                if (!record.isWithdrawn() && !record.isSecondTest())
+                    yield worst.application() + " cannot be judged at present: "
+                            + Excerpts.truncate(decision.reason(), RolloutRecord.REASON_MAX / 4);
                 String why = record.isWithdrawn()
                         ? worst.application() + " did not get well without the value"
                         : "its second test left a doubt on " + canary;

@@ -172,11 +172,12 @@ final class ImportedStageTest {
 
     @ParameterizedTest
     @ValueSource(ints = {15, 60})
-    void prometheusThatGoesAway_leavesTheWriteUnjudged(int scrapeSeconds) throws IOException {
+    void prometheusThatGoesAway_stopsTheWrite(int scrapeSeconds) throws IOException {
         for (int seed = 0; seed < RUNS; seed++) {
             Outcome outcome = write(scrapeSeconds, seed, (fleet, canary, second) -> fleet.isDown = second >= 30);
-            assertThat(outcome.verdict.judgement()).as("%s", outcome).isEqualTo(Judgement.NOT_JUDGED);
-            assertThat(outcome.verdict.reason()).contains("Prometheus refused the query with status 503");
+            assertThat(outcome.verdict.judgement()).as("%s", outcome).isEqualTo(Judgement.UNTESTED);
+            assertThat(outcome.verdict.reason())
+                    .contains("billing cannot be judged at present: Prometheus refused the query with status 503");
         }
     }
 

@@ -40,6 +40,7 @@ public interface TrafficSurvey {
      * @param unmatched the names of some senders that match no instance
      * @param ambiguous some that match several instances, or share their instance with another
      * @param outage why Prometheus gave no metrics; empty if it did, or was not asked
+     * @param isDown whether waiting may end that outage
      * @param hasOnlyLog whether only their log justifies a canary
      */
     record Senders(
@@ -47,8 +48,9 @@ public interface TrafficSurvey {
             List<String> unmatched,
             List<String> ambiguous,
             String outage,
+            boolean isDown,
             boolean isFromPrometheus,
             boolean hasOnlyLog) {
-        public static final Senders UNKNOWN = new Senders(Set.of(), List.of(), List.of(), "", false, false);
+        public static final Senders UNKNOWN = new Senders(Set.of(), List.of(), List.of(), "", false, false, false);
     }
 }

@@ -50,6 +50,11 @@ public record ApplicationProtection(TrafficSurvey.Application traffic, Connected
         return join(Stream.concat(findInstanceGap(readers).stream(), listMetricGaps()));
     }
 
+    /** Returns why Prometheus gives no metrics, if that may end and the instances allow a canary. */
+    Optional<String> findDowntime() {
+        return senders().isDown() && findInstanceGap(readers).isEmpty() ? findGap() : Optional.empty();
+    }
+
     private Stream<String> listMetricGaps() {
         if (!senders().outage().isEmpty())
             return Stream.of("cannot be judged at present: " + senders().outage());

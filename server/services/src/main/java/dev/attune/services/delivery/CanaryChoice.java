@@ -1,5 +1,7 @@
 package dev.attune.services.delivery;
 
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ChangeForecast;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.rollout.rules.FleetTally;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a canary could tell anything about a write. */
@@ -36,6 +39,28 @@ final class CanaryChoice {
     String explainTrafficGap(String application, ConnectedReaders readers) {
         Optional<String> gap = readers.count() == 0 ? Optional.empty() : findGap(application, readers);
         return application + " " + gap.or(() -> findTrafficGap(application)).orElseThrow();
+    }
+
+    /**
+     * Fails with {@code OVERLOADED}, which clients retry, if only an outage of Prometheus keeps a reader from its canary.
+     *
+     * @param readers lists the instances that read the files, by application. It is called only during an outage
+     */
+    void requireMetrics(Supplier<Map<String, ConnectedReaders>> readers) {
+        if (survey == null
+                || survey.values().stream()
+                        .noneMatch(
+                                each -> each.senders() != null && each.senders().isDown())) return;
+        readers.get()
+                .forEach((application, own) -> new ApplicationProtection(
+                                survey.getOrDefault(application, TrafficSurvey.Application.ABSENT), own)
+                        .findDowntime()
+                        .ifPresent(why -> {
+                            throw new AttuneException(
+                                    ErrorCode.OVERLOADED,
+                                    "Nothing was published: " + application + " " + why
+                                            + ". Repeat the write later, or skip the test with --intended.");
+                        }));
     }
 
     /** Returns whether the traffic of some application allows a canary. */

@@ -181,7 +181,12 @@ public final class CheckedDelivery implements InstanceDelivery {
         }
         if (queued)
             return start.apply(planTest(
-                    order, findUpgradeGap(order).or(() -> findTrafficGap(view, plan, readTraffic(view, plan)))));
+                    order,
+                    findUpgradeGap(order)
+                            .or(() -> findTrafficGap(
+                                    view,
+                                    plan,
+                                    order.isRepair() ? readTraffic(view, plan) : requireTraffic(view, plan)))));
         Supplier<ProposedWrite> proposal =
                 () -> ProposedWrite.of(plan.toWrites().operations(), view.revision());
         if (order.isRepair()) {
@@ -228,7 +233,7 @@ public final class CheckedDelivery implements InstanceDelivery {
             StoreView view, Order order, ProposedWrite proposal, CanaryTurn turn) {
         ReleaseGate.AdmittedPlan plan = order.plan();
         if (proposal.measure() > PROPOSAL_BYTES_MAX) return Optional.of(TOO_LARGE);
-        CanaryChoice choice = readTraffic(view, plan);
+        CanaryChoice choice = requireTraffic(view, plan);
         if (!choice.hasCandidate()) return findTrafficGap(view, plan, choice);
         List<RolloutLock> locks = listOtherLocks(order);
         Optional<RolloutRecord> step = rollouts.findTuningStep(view, plan.environment(), locks);
@@ -330,6 +335,12 @@ public final class CheckedDelivery implements InstanceDelivery {
     private CanaryChoice readTraffic(StoreView view, ReleaseGate.AdmittedPlan plan) {
         view.beforeWaiting();
         return new CanaryChoice(survey.get().run(findReaders(view, plan)).orElse(null));
+    }
+
+    private CanaryChoice requireTraffic(StoreView view, ReleaseGate.AdmittedPlan plan) {
+        CanaryChoice choice = readTraffic(view, plan);
+        choice.requireMetrics(() -> canaries.applications().listReaders(view, listFiles(plan)));
+        return choice;
     }
 
     /** Returns the scope of the applications whose traffic judges a write. */

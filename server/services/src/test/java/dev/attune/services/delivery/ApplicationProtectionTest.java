@@ -1,6 +1,8 @@
 package dev.attune.services.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.health.canary.Visibility;
 import dev.attune.rollout.rules.FleetTally;
@@ -68,6 +70,26 @@ final class ApplicationProtectionTest {
                 .isEqualTo("it cannot be judged at present: Prometheus is down");
     }
 
+    @Test
+    void outageOfPrometheus_refusesAWrite_onlyIfItsEndWouldAllowACanary() {
+        Senders down = new Senders(Set.of(), List.of(), List.of(), "it is unreachable", true, true, false);
+
+        for (ConnectedReaders each : List.of(VOTERS, LISTENERS))
+            assertThatThrownBy(() -> requireMetrics(down, "shop", each))
+                    .hasMessageContainingAll("shop cannot be judged at present: it is unreachable", "--intended");
+        assertThatCode(() -> {
+                    requireMetrics(down, "shop", VOTERS.withVoters(1));
+                    requireMetrics(down, "cart", VOTERS);
+                    requireMetrics(importNothing("too many series"), "shop", VOTERS);
+                })
+                .doesNotThrowAnyException();
+    }
+
+    private static void requireMetrics(Senders ofShop, String reader, ConnectedReaders readers) {
+        new CanaryChoice(Map.of("shop", new Application(2, Visibility.NO_REPORTS, ofShop)))
+                .requireMetrics(() -> Map.of(reader, readers));
+    }
+
     /** Returns what the list says, after checking that a write gets the same. */
     private static String describe(ConnectedReaders readers, Visibility visibility, Senders senders) {
         Application traffic = new Application(readers.count(), visibility, senders);
@@ -84,10 +106,10 @@ final class ApplicationProtectionTest {
     }
 
     private static Senders match(Set<String> matched, String... unmatched) {
-        return new Senders(matched, List.of(unmatched), List.of(), "", false, false);
+        return new Senders(matched, List.of(unmatched), List.of(), "", false, false, false);
     }
 
     private static Senders importNothing(String outage) {
-        return new Senders(Set.of(), List.of(), List.of(), outage, true, false);
+        return new Senders(Set.of(), List.of(), List.of(), outage, false, true, false);
     }
 }

@@ -248,6 +248,17 @@ class WriteRecordTest {
     }
 
     @Test
+    void stagedRollout_whoseTestHasNoMetrics_isStopped() {
+        run("release prod --set shop/app.yaml:status=503 --strategy staged --stage 1:600 --stage 2:600")
+                .requireSuccess();
+        node.rollouts.judge("prod", 1, Judgement.UNTESTED, "Prometheus is unreachable");
+        node.settle();
+
+        assertThat(run("rollout show prod 1").text()).contains("it could not be tested: Prometheus is unreachable");
+        assertThat(run("get prod/shop/app.yaml").text()).doesNotContain("503");
+    }
+
+    @Test
     void ticketInAMessage_isNoChange() {
         String message = "Raise pool (change CHG0012345)";
         node.call("ann", "PUT", URI.create("/api/v1/envs/test" + SHOP), "status: 200".getBytes(StandardCharsets.UTF_8));

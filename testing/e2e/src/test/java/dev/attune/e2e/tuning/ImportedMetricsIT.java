@@ -93,7 +93,10 @@ final class ImportedMetricsIT {
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(attune.ok("", "application", "rules", "prod/shop"))
                         .contains("Prometheus is unreachable"));
-        assertThat(attune.ok("", "set", FILE, "banner", "again")).contains("no canary: shop", "is unreachable");
+        assertThat(attune.refused("", "set", FILE, "banner", "again"))
+                .contains("Nothing was published: shop", "is unreachable", "--intended");
+        assertThat(attune.ok("", "get", FILE)).contains("hello");
+        attune.ok("", "set", FILE, "banner", "again", "--intended");
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(
                         () -> assertThat(attune.ok("", "cluster", "doctor")).containsOnlyOnce("are not judged"));

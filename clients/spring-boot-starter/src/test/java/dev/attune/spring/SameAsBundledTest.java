@@ -154,7 +154,8 @@ class SameAsBundledTest {
     }
 
     @Test
-    void fileOfAnActiveProfile_overridesItsSiblings(TestServer server) throws InterruptedException {
+    void fileOfAnActiveProfile_overridesItsSiblings_andReplacesThoseOfOtherStages(TestServer server)
+            throws InterruptedException {
         server.put("test", "siblings", "application.yaml", "pool: general\n");
         server.put(
                 "test",
@@ -163,14 +164,16 @@ class SameAsBundledTest {
                 "url: dev\nonly: dev\nfraud.check: off\n---\nspring.config.activate.on-profile: never\nurl: never\n");
         server.put("test", "siblings", "db-prod.yaml", "url: prod\npool: prod\nfraud.check: on\n");
         server.put("test", "siblings", "db-test.yaml", "url: test\n");
-        Map.of("other", "dev", "prod", "prod", "prod,test", "test", "test,prod", "prod")
+        server.put("test", "siblings", "db-common.yaml", "driver: pg\n");
+        // Without a usual profile, the environment decides.
+        Map.of("other", "test", "dev", "dev", "prod", "prod", "prod,test", "test", "test,prod", "prod")
                 .forEach((profiles, url) -> {
                     try (var app =
                             Started.app(server, "siblings", Switches.class, "spring.profiles.active=" + profiles)) {
-                        assertThat(List.of("url", "pool", "only"))
+                        assertThat(List.of("url", "pool", "driver", "only"))
                                 .as(profiles)
                                 .map(app.getEnvironment()::getProperty)
-                                .containsExactly(url, "general", "dev");
+                                .containsExactly(url, "general", "pg", url.equals("dev") ? "dev" : null);
                     }
                 });
         // The profile is not known before the import.

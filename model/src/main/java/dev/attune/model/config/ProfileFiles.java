@@ -5,10 +5,13 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +24,11 @@ public final class ProfileFiles {
 
     // Highest precedence first, as in Spring Boot's own config locations.
     private static final List<String> ENDINGS = List.of("properties", "xml", "yml", "yaml");
+
+    // Other last words may name the parts of a whole, as in db-pool.yaml and db-url.yaml.
+    private static final List<String> USUAL = List.of(
+            "local", "dev", "development", "test", "testing", "qa", "uat", "stage", "staging", "prod", "production");
+    private static final Pattern USUAL_STEM = Pattern.compile("(|.*[-./])(" + String.join("|", USUAL) + ")");
 
     private static final Comparator<String> STRONGEST_FIRST = Comparator.comparing(ProfileFiles::stem)
             .thenComparing(ProfileFiles::rank)
@@ -41,10 +49,17 @@ public final class ProfileFiles {
     }
 
     /**
-     * Returns the result of {@link #select} with each file that is named after an active profile before its siblings, so that {@code db-prod.yaml}
-     * overrides {@code db-dev.yaml}. The last profile wins.
+     * Returns the files that belong to no profile and are not {@linkplain #isReplaced replaced}, highest precedence first. One that is named after
+     * an active profile precedes its siblings, so that {@code db-blue.yaml} overrides {@code db-green.yaml}. The last profile wins.
+     *
+     * @param environment replaces files in place of the profiles, if none of those has a usual name
      */
-    public static List<String> preferActive(List<String> selected, Collection<String> profiles) {
+    public static List<String> selectShared(Collection<String> files, Collection<String> profiles, String environment) {
+        Collection<String> replacing =
+                profiles.stream().anyMatch(USUAL::contains) ? profiles : listProfiles(environment);
+        List<String> selected = select(files, null).stream()
+                .filter(each -> !isReplaced(each, files, replacing))
+                .toList();
         List<String> ordered = new ArrayList<>(selected);
         for (String profile : profiles)
             for (int i = selected.size() - 1; i >= 0; i--) {
@@ -58,6 +73,40 @@ public final class ProfileFiles {
                 ordered.add(first, file);
             }
         return ordered;
+    }
+
+    /** Returns whether a file such as {@code db-dev.yaml} has a sibling for an active profile, such as {@code db-prod.yaml}, and is for none itself. */
+    public static boolean isReplaced(String file, Collection<String> files, Collection<String> profiles) {
+        Matcher name = USUAL_STEM.matcher(stem(file));
+        return name.matches()
+                && !profiles.contains(name.group(2))
+                && profiles.stream().anyMatch(each -> USUAL.contains(each) && hasStem(files, name.group(1) + each));
+    }
+
+    /** Returns the profile that a file is evidently for, even to a program without Spring. {@code ab-test.yaml} on its own is for none. */
+    public static Optional<String> findEvidentProfile(String file, Collection<String> files) {
+        if (file.startsWith(BASE + "-")) return Optional.of(stem(file).substring(BASE.length() + 1));
+        Matcher name = USUAL_STEM.matcher(stem(file));
+        if (!name.matches()) return Optional.empty();
+        String prefix = name.group(1);
+        String profile = name.group(2);
+        boolean hasBase = !prefix.isEmpty() && hasStem(files, prefix.substring(0, prefix.length() - 1));
+        return hasBase || USUAL.stream().anyMatch(each -> !each.equals(profile) && hasStem(files, prefix + each))
+                ? Optional.of(profile)
+                : Optional.empty();
+    }
+
+    /** Returns the profiles that an environment's name stands for: {@code production} and {@code prod-eu} also for {@code prod}. */
+    public static Set<String> listProfiles(String environment) {
+        Set<String> profiles = new TreeSet<>(Set.of(environment));
+        for (String each : USUAL)
+            if (environment.startsWith(each) && environment.matches(each + "(uction|elopment|ing)?([^a-z].*)?"))
+                profiles.add(each);
+        return profiles;
+    }
+
+    private static boolean hasStem(Collection<String> files, String stem) {
+        return files.stream().anyMatch(each -> stem(each).equals(stem));
     }
 
     /** Returns for each file of a profile those that have its name without the profile, highest precedence first. */

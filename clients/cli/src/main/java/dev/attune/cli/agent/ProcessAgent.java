@@ -32,6 +32,7 @@ public final class ProcessAgent implements ConfigParticipant {
 
     private final SupervisedProcess program;
     private final Settings settings;
+    private final String environment;
     private final List<String> files;
     private final Consumer<String> log;
     private final ChangeOutcome outcome = new ChangeOutcome();
@@ -49,7 +50,7 @@ public final class ProcessAgent implements ConfigParticipant {
      * How changes are applied.
      *
      * @param prefix of all variable names
-     * @param optional whether the program may start without the variables of a file that cannot be read, and with unresolved placeholders
+     * @param optional whether the program may start without the variables of a file that cannot be read or is for another profile, and with unresolved placeholders
      * @param restart whether a change restarts the program
      * @param signal sent on a change if the program is not restarted; null for none
      * @param splay the longest random delay before a change is applied
@@ -73,7 +74,13 @@ public final class ProcessAgent implements ConfigParticipant {
     }
 
     /** @param files the files that were selected, in order of precedence; empty for all */
-    public ProcessAgent(SupervisedProcess program, List<String> files, Settings settings, Consumer<String> log) {
+    public ProcessAgent(
+            SupervisedProcess program,
+            String environment,
+            List<String> files,
+            Settings settings,
+            Consumer<String> log) {
+        this.environment = environment;
         this.files = List.copyOf(files);
         this.program = program;
         this.settings = settings;
@@ -117,7 +124,7 @@ public final class ProcessAgent implements ConfigParticipant {
 
     @Override
     public Optional<String> prepare(ConfigChange change) {
-        VariableSources sources = VariableSources.of(change.after(), files);
+        VariableSources sources = VariableSources.of(change.after(), environment, files);
         Map<String, String> variables =
                 ProcessVariables.of(sources, settings.prefix).values();
         Optional<String> unusable =
@@ -134,21 +141,24 @@ public final class ProcessAgent implements ConfigParticipant {
         if (settings.optional) return Optional.empty();
         return sources.unresolved().stream()
                 .findFirst()
-                .map(reason -> reason + "; to pass it as it is, add --optional");
+                .map(reason -> reason + "; to pass it as it is, add --optional")
+                .or(() -> sources.foreign().stream().findFirst());
     }
 
     /** Even if the configuration is optional, a restart must not drop the variables of a file that was valid before. */
     private Optional<String> findBrokenDotenv(ConfigChange change, VariableSources sources) {
         return sources.unreadable().stream()
                 .filter(file -> !settings.optional
-                        || VariableSources.of(change.before(), files).dotenv().containsKey(file))
+                        || VariableSources.of(change.before(), environment, files)
+                                .dotenv()
+                                .containsKey(file))
                 .findFirst()
                 .map(VariableSources::describeUnreadable);
     }
 
     @Override
     public void apply(ConfigChange change) {
-        VariableSources sources = VariableSources.of(change.after(), files);
+        VariableSources sources = VariableSources.of(change.after(), environment, files);
         ProcessVariables variables = ProcessVariables.of(sources, settings.prefix);
         sources.warnings().stream().filter(warned::add).forEach(log);
         variables.warnings().stream().filter(warned::add).forEach(log);
@@ -164,7 +174,7 @@ public final class ProcessAgent implements ConfigParticipant {
         }
         if (failure.isPresent()) outcome.failed(change, failure.get());
         else {
-            List<VariableSources> both = List.of(VariableSources.of(change.before(), files), sources);
+            List<VariableSources> both = List.of(VariableSources.of(change.before(), environment, files), sources);
             outcome.succeeded(change, name -> statusOf(name, change, both, variables));
         }
     }

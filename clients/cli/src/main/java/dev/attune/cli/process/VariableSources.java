@@ -9,6 +9,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.MergedKeys;
+import dev.attune.model.config.ProfileFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  * @param dataFiles the files whose keys are left out
  * @param masked the error for a needed secret that the token may not read
  * @param unresolved a message for each key with a placeholder that has no value
+ * @param foreign a message for each file that is left out because it is for another profile, and that has no replacement
  * @param clashes a message for each pair of files that give a key different values, unless the files were named
  */
 public record VariableSources(
@@ -38,10 +40,12 @@ public record VariableSources(
         Set<String> dataFiles,
         Optional<String> masked,
         List<String> unresolved,
+        List<String> foreign,
         List<String> clashes) {
 
-    /** Reads the named files in their order. If none is named, reads all files except data files. */
-    public static VariableSources of(ConfigSnapshot snapshot, List<String> named) {
+    /** Reads the named files in their order. If none is named, reads all except data files and those of other profiles than the environment's. */
+    public static VariableSources of(ConfigSnapshot snapshot, String environment, List<String> named) {
+        List<String> foreign = new ArrayList<>();
         var keys = new MergedKeys();
         Map<String, Map<String, String>> dotenv = new LinkedHashMap<>();
         Set<String> unreadable = new TreeSet<>();
@@ -50,14 +54,16 @@ public record VariableSources(
         List<String> unresolved = new ArrayList<>();
         List<String> clashes = new ArrayList<>();
         Map<String, String> fileByKey = new HashMap<>();
-        for (String name : named.isEmpty() ? snapshot.files().keySet() : named) {
+        for (String name : named.isEmpty() ? selectFiles(snapshot, environment, foreign) : named) {
             FileContent file = snapshot.files().get(name);
             if (file == null) continue;
             Map<String, String> own = file.keys();
             if (own != null && named.isEmpty() && DataFiles.isDataFile(name, file.text(), own)) {
                 dataFiles.add(name);
             } else if (own != null) {
-                if (named.isEmpty()) clashes.addAll(describeClashes(name, own, keys.keys(), fileByKey));
+                if (named.isEmpty())
+                    clashes.addAll(describeClashes(
+                            name, own, keys.keys(), fileByKey, snapshot.files().keySet()));
                 Map<String, Set<String>> missing = snapshot.unresolvedPlaceholders(name);
                 for (String key : keys.add(own)) {
                     fileByKey.put(key, name);
@@ -78,11 +84,34 @@ public record VariableSources(
             }
         }
         return new VariableSources(
-                keys.keys(), dotenv, unreadable, dataFiles, masked.stream().findFirst(), unresolved, clashes);
+                keys.keys(), dotenv, unreadable, dataFiles, masked.stream().findFirst(), unresolved, foreign, clashes);
+    }
+
+    private static List<String> selectFiles(ConfigSnapshot snapshot, String environment, List<String> foreign) {
+        Set<String> all = snapshot.files().keySet();
+        Set<String> profiles = ProfileFiles.listProfiles(environment);
+        List<String> selected = new ArrayList<>();
+        snapshot.files().forEach((name, file) -> {
+            if (ProfileFiles.isReplaced(name, all, profiles)) return;
+            Map<String, String> keys = file.keys();
+            boolean setsVariables =
+                    keys == null ? Dotenv.isDotenv(name) : !DataFiles.isDataFile(name, file.text(), keys);
+            ProfileFiles.findEvidentProfile(name, all)
+                    .filter(profile -> setsVariables && !profiles.contains(profile))
+                    .ifPresentOrElse(
+                            profile -> foreign.add(name + " is for the profile " + profile + ", not for " + environment
+                                    + "; --file selects the files to use"),
+                            () -> selected.add(name));
+        });
+        return selected;
     }
 
     private static List<String> describeClashes(
-            String file, Map<String, String> own, Map<String, String> stronger, Map<String, String> fileByKey) {
+            String file,
+            Map<String, String> own,
+            Map<String, String> stronger,
+            Map<String, String> fileByKey,
+            Set<String> all) {
         Map<String, List<String>> lostTo = new TreeMap<>();
         own.forEach((key, value) -> {
             String winner = fileByKey.get(key);
@@ -90,8 +119,11 @@ public record VariableSources(
                 lostTo.computeIfAbsent(winner, absent -> new ArrayList<>()).add(key);
         });
         return lostTo.entrySet().stream()
+                // The file of the environment's profile is meant to win.
+                .filter(each ->
+                        ProfileFiles.findEvidentProfile(each.getKey(), all).isEmpty())
                 .map(each -> each.getKey() + " overrides " + file + " for " + String.join(", ", each.getValue())
-                        + "; all files are merged, regardless of profiles, unless --file selects the files to use")
+                        + "; --file selects the files to use")
                 .toList();
     }
 
@@ -123,6 +155,7 @@ public record VariableSources(
                                 .map(file -> file
                                         + " is a data file and sets no variables; --file selects the files to use"),
                         unresolved.stream(),
+                        foreign.stream(),
                         clashes.stream())
                 .flatMap(each -> each)
                 .map(warning -> "attune: " + warning)

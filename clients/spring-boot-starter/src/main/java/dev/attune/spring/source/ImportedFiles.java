@@ -114,10 +114,10 @@ final class ImportedFiles {
         layout = new Layout(List.copyOf(there), activation);
     }
 
-    /** Takes over early if the profiles reorder the files, because Spring has dropped the sources of inactive documents by their positions. */
+    /** Takes over early if the profiles reorder or replace files, because Spring has dropped the sources of inactive documents by their positions. */
     void order(ConfigurableEnvironment environment, Activation activation) {
-        List<String> files = listFiles(view().state());
-        if (!files.equals(ProfileFiles.preferActive(files, activation.profiles()))) follow(environment, activation);
+        ConfigSnapshot state = view().state();
+        if (!listFiles(state).equals(listFiles(state, activation))) follow(environment, activation);
     }
 
     /** Adds property sources until there is one for each document of a snapshot, plus a spare. */
@@ -172,11 +172,16 @@ final class ImportedFiles {
 
     /** Returns the selected files, highest precedence first. */
     private List<String> listFiles(ConfigSnapshot state) {
-        Activation activation = layout.activation();
-        List<String> files = selection.of(state.files().keySet());
-        return activation == null || selection.profile() != null
-                ? files
-                : ProfileFiles.preferActive(files, activation.profiles());
+        return listFiles(state, layout.activation());
+    }
+
+    private List<String> listFiles(ConfigSnapshot state, @Nullable Activation activation) {
+        return activation == null || selection.profile() != null || selection.file() != null
+                ? selection.of(state.files().keySet())
+                : ProfileFiles.selectShared(
+                        state.files().keySet(),
+                        activation.profiles(),
+                        String.valueOf(connection.properties().environment()));
     }
 
     /** A rejected or retained key comes from the release that has its last accepted value. */
@@ -203,10 +208,11 @@ final class ImportedFiles {
         Set<String> changed = changed(change);
         Map<String, String> removed = new HashMap<>();
         Set<ConfigurationPropertyName> overriding = new HashSet<>();
+        List<String> loaded = listFiles(change.after());
         for (String file : listFiles(change.before())) {
             Set<ConfigurationPropertyName> remaining = new HashSet<>(overriding);
-            listActiveKeys(change.after(), file).forEach(key -> remaining.add(nameOfWhole(key)));
-            boolean deleted = !change.after().files().containsKey(file);
+            boolean deleted = !loaded.contains(file);
+            if (!deleted) listActiveKeys(change.after(), file).forEach(key -> remaining.add(nameOfWhole(key)));
             for (String key : listActiveKeys(change.before(), file)) {
                 boolean selectsFiles = key.startsWith("spring.config.") || PropertyDiff.isDirective(key);
                 if (changed.contains(key) && !remaining.contains(nameOfWhole(key)) && (deleted || !selectsFiles))

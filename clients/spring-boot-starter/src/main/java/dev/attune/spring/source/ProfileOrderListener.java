@@ -5,7 +5,7 @@ import org.springframework.boot.context.logging.LoggingApplicationListener;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
 
-/** Puts {@code db-prod.yaml} before {@code db-dev.yaml} once Spring knows the active profiles, and before logging and conditions read the files. */
+/** Prefers {@code db-prod.yaml} to {@code db-dev.yaml} once Spring knows the active profiles, and before logging and conditions read the files. */
 final class ProfileOrderListener implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
     /** Created by Spring Boot. */
     ProfileOrderListener() {}

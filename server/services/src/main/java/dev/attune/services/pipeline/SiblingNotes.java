@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Notes a new file or key by which a Spring application gets values of {@code db-dev.yaml} beside those of {@code db-prod.yaml}. Blocks. */
+/** Notes a new file or key by which a Spring application gets values of {@code db-blue.yaml} beside those of {@code db-green.yaml}. Blocks. */
 final class SiblingNotes {
     private static final int CHECKED_MAX = 40;
     private static final int SIBLINGS_MAX = 3;
@@ -82,10 +82,13 @@ final class SiblingNotes {
         Set<String> ofProfiles = ProfileFiles.onlyWithProfile(files).keySet();
         boolean forAll = !ofProfiles.contains(name);
         if (!created && !forAll) return Optional.empty();
+        Set<String> profiles = ProfileFiles.listProfiles(file.environment());
+        if (ProfileFiles.isReplaced(name, files, profiles)) return Optional.empty();
         List<String> siblings = files.stream()
                 .filter(each -> findPrefix(each).equals(prefix)
                         && !ProfileFiles.stem(each).equals(ProfileFiles.stem(name))
-                        && (forAll || !ofProfiles.contains(each)))
+                        && (forAll || !ofProfiles.contains(each))
+                        && !ProfileFiles.isReplaced(each, files, profiles))
                 .sorted(Comparator.comparing(each -> !ofProfiles.contains(each)))
                 .limit(SIBLINGS_MAX)
                 .toList();

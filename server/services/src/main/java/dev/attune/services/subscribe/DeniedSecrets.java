@@ -32,7 +32,7 @@ public record DeniedSecrets(long revision, Set<String> applications, Map<String,
     static Map<String, List<String>> findGrants(
             InstanceSpec instance, List<String> files, Contents contents, SecretAccess access) {
         String label = instance.labels().get(ProfileFiles.LABEL);
-        ProfileView profiles = label == null ? null : new ProfileView(label, files, contents);
+        ProfileView profiles = label == null ? null : new ProfileView(label, instance.environment(), files, contents);
         Map<String, List<String>> found = new HashMap<>();
         Set<String> seen = new HashSet<>();
         for (String file : files) {

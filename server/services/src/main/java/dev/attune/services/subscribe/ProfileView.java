@@ -34,9 +34,9 @@ final class ProfileView {
     private final Map<String, Map<String, EffectiveKeys.Value>> byFile = new HashMap<>();
 
     /** @param label the value of {@link ProfileFiles#LABEL} */
-    ProfileView(String label, List<String> files, Contents contents) {
+    ProfileView(String label, String environment, List<String> files, Contents contents) {
         profiles = new LinkedHashSet<>(List.of(label.split(" ", -1)));
-        List<String> ordered = new ArrayList<>(ProfileFiles.preferActive(ProfileFiles.select(files, null), profiles));
+        List<String> ordered = new ArrayList<>(ProfileFiles.selectShared(files, profiles, environment));
         for (String each : profiles) if (!each.isEmpty()) ordered.addAll(0, ProfileFiles.select(files, each));
         for (String file : ordered) {
             Map<String, EffectiveKeys.Value> values = new LinkedHashMap<>();

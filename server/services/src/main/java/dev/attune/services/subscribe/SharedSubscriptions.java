@@ -288,6 +288,7 @@ public final class SharedSubscriptions implements SubscriptionService {
                 ? null
                 : new ProfileView(
                         label,
+                        instance.environment(),
                         state.names().stream()
                                 .filter(name -> contents.of(name)
                                         .filter(each -> rights.allows(Verb.READ, locate(instance, each)))

@@ -149,52 +149,61 @@ final class KeptSpellingTest {
 
     @Test
     void siblingsWithTheSameKey_areNoted_unlessTheyBelongToProfiles() {
-        put(named("db-dev.yaml"), "url: dev\n");
+        put(named("db-blue.yaml"), "url: dev\n");
         assertThat(put(named("db-pool.yaml"), "size: 1\n").listNotes()).isEmpty();
-        assertThat(put(named("db-prod.yaml"), "url: prod\n").listNotes())
+        assertThat(put(named("db-green.yaml"), "url: prod\n").listNotes())
                 .singleElement()
                 .asString()
-                .contains("orders/db-prod.yaml and db-dev.yaml both set url", "add db.yaml");
+                .contains("orders/db-green.yaml and db-blue.yaml both set url", "add db.yaml");
         put(named("db.yaml"), "a: 1\n");
-        assertThat(put(named("db-test.yaml"), "url: test\n").listNotes()).isEmpty();
+        assertThat(put(named("db-red.yaml"), "url: test\n").listNotes()).isEmpty();
     }
 
     @Test
     void siblingOfAProfilesFile_isNoted_whenItIsCreatedOrGetsAKeyOfItsOwn() {
-        put(named("application-prod.yaml"), "a: 1\n");
-        put(named("db-dev.yaml"), "url: dev\n");
+        put(named("application-green.yaml"), "a: 1\n");
+        put(named("db-blue.yaml"), "url: dev\n");
 
-        assertThat(put(named("db-prod.yaml"), "url: prod\n").listNotes())
+        assertThat(put(named("db-green.yaml"), "url: prod\n").listNotes())
                 .singleElement()
                 .asString()
-                .contains("loads orders/db-dev.yaml, also beside db-prod.yaml", "add db.yaml");
-        assertThat(put(named("db-dev.yaml"), "url: dev\ndrop: true\n").listNotes())
+                .contains("loads orders/db-blue.yaml, also beside db-green.yaml", "add db.yaml");
+        assertThat(put(named("db-blue.yaml"), "url: dev\ndrop: true\n").listNotes())
                 .singleElement()
                 .asString()
-                .contains("gets drop from orders/db-dev.yaml, also beside db-prod.yaml", "add db.yaml");
-        assertThat(put(named("db-dev.yaml"), "url: other\ndrop: true\n").listNotes())
+                .contains("gets drop from orders/db-blue.yaml, also beside db-green.yaml", "add db.yaml");
+        assertThat(put(named("db-blue.yaml"), "url: other\ndrop: true\n").listNotes())
                 .isEmpty();
-        assertThat(put(named("db-prod.yaml"), "url: prod\npool: 1\n").listNotes())
+        assertThat(put(named("db-green.yaml"), "url: prod\npool: 1\n").listNotes())
                 .isEmpty();
-        assertThat(put(named("db-dev.yaml"), "url: dev\ndrop: true\npool: 2\n").listNotes())
+        assertThat(put(named("db-blue.yaml"), "url: dev\ndrop: true\npool: 2\n").listNotes())
                 .isEmpty();
-        assertThat(put(named("db-test.yaml"), "seed: 1\n").listNotes())
+        assertThat(put(named("db-red.yaml"), "seed: 1\n").listNotes())
                 .singleElement()
                 .asString()
-                .contains("gets seed from orders/db-test.yaml, also beside db-prod.yaml");
+                .contains("gets seed from orders/db-red.yaml, also beside db-green.yaml");
     }
 
     @Test
     void keyThatOnlyOneOfTwoClashingSiblingsGets_isNoted() {
-        put(named("db-dev.yaml"), "url: dev\n");
+        put(named("db-blue.yaml"), "url: dev\n");
         put(named("db-pool.yaml"), "size: 1\n");
-        put(named("db-prod.yaml"), "url: prod\n");
+        put(named("db-green.yaml"), "url: prod\n");
 
         assertThat(put(named("db-pool.yaml"), "size: 1\nidle: 1\n").listNotes()).isEmpty();
-        assertThat(put(named("db-dev.yaml"), "url: dev\ndrop: true\n").listNotes())
+        assertThat(put(named("db-blue.yaml"), "url: dev\ndrop: true\n").listNotes())
                 .singleElement()
                 .asString()
-                .contains("gets drop from orders/db-dev.yaml, also beside db-prod.yaml");
+                .contains("gets drop from orders/db-blue.yaml, also beside db-green.yaml");
+    }
+
+    @Test
+    void siblingsThatReplaceEachOther_needNoNote() {
+        put(named("db-dev.yaml"), "url: dev\n");
+
+        assertThat(put(named("db-prod.yaml"), "url: prod\n").listNotes()).isEmpty();
+        assertThat(put(named("db-dev.yaml"), "url: dev\ndrop: true\n").listNotes())
+                .isEmpty();
     }
 
     private static Coordinate named(String file) {

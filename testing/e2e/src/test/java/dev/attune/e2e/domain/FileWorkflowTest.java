@@ -231,14 +231,53 @@ final class FileWorkflowTest {
 
     @Test
     void filesThatSetTheSameKey_areNamedUnlessSelected() {
-        put("prod/twins/db-dev.yaml", "db: {url: dev, size: 1}\n");
-        put("prod/twins/db-prod.yaml", "db: {url: prod, size: 1, user: app}\n");
+        put("prod/twins/db-east.yaml", "db: {url: east, size: 1}\n");
+        put("prod/twins/db-west.yaml", "db: {url: west, size: 1, user: app}\n");
 
         assertThat(run("exec prod/twins --once -- true"))
-                .contains("db-dev.yaml overrides db-prod.yaml for db.url;", "--file");
-        assertThat(run("application variables prod/twins --file db-prod.yaml --file db-dev.yaml"))
-                .contains("DB_URL='prod'")
+                .contains("db-east.yaml overrides db-west.yaml for db.url;", "--file");
+        assertThat(run("application variables prod/twins --file db-west.yaml --file db-east.yaml"))
+                .contains("DB_URL='west'")
                 .doesNotContain("overrides");
+    }
+
+    @Test
+    void fileOfTheEnvironment_replacesThoseOfOtherStages() {
+        put("prod/stages/db.yaml", "db: {url: none, size: 1}\n");
+        put("prod/stages/db-dev.yaml", "db: {url: dev, drop: true}\n");
+        put("prod/stages/db-prod.yaml", "db: {url: prod}\n");
+        put("prod/stages/dev.env", "MODE=dev\nDEBUG=1\n");
+        put("prod/stages/prod.env", "MODE=prod\n");
+        put("prod/stages/ab-test.yaml", "share: 5\n");
+
+        assertThat(run("application variables prod/stages").lines())
+                .containsExactlyInAnyOrder(
+                        "export DB_SIZE='1'", "export DB_URL='prod'", "export MODE='prod'", "export SHARE='5'");
+        cli.ok("", "exec", "prod/stages", "--once", "--", "sh", "-c", "test $DB_URL$DB_DROP$DEBUG = prod");
+    }
+
+    @Test
+    void fileOfAnotherProfile_startsNoProgram_unlessFilesAreSelected() {
+        put("prod/lone/app.yaml", "url: prod\n");
+        put("prod/lone/app-dev.yaml", "url: dev\n");
+        put("live/lone/db-dev.yaml", "url: dev\n");
+        put("live/lone/db-prod.yaml", "url: prod\n");
+        put("prod/region/application-eu.yaml", "url: eu\n");
+        Path started = home.resolve("started");
+
+        for (String place : List.of("prod/lone", "live/lone", "prod/region")) {
+            assertThat(refused("exec " + place + " --once -- touch " + started))
+                    .contains("is for the profile", "--file");
+            assertThat(refused("application variables " + place))
+                    .contains("is for the profile")
+                    .doesNotContain("URL=");
+        }
+        assertThat(started).doesNotExist();
+        assertThat(run("application variables prod/lone --optional")).contains("URL='prod'", "is for the profile");
+        put("prod-eu/lone/db-dev.yaml", "url: dev\n");
+        put("prod-eu/lone/db-prod.yaml", "url: prod\n");
+        assertThat(run("application variables prod-eu/lone")).contains("URL='prod'");
+        assertThat(run("application variables prod/lone --file app.yaml")).contains("URL='prod'");
     }
 
     @Test

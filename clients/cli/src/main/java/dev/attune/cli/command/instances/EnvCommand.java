@@ -62,13 +62,16 @@ public final class EnvCommand extends BaseCommand implements StartsApplication {
                 Config config = subscription.observe(client)) {
             snapshot = config.snapshot();
         }
-        VariableSources sources = VariableSources.of(snapshot, subscription.files);
+        VariableSources sources = VariableSources.of(snapshot, subscription.environment, subscription.files);
         if (sources.masked().isPresent())
             throw new AttuneException(
                     ErrorCode.PERMISSION_DENIED, sources.masked().get());
         if (!subscription.optional && !sources.unreadable().isEmpty())
             throw new IllegalArgumentException(subscription.describeMissing(VariableSources.describeUnreadable(
                     sources.unreadable().iterator().next())));
+        if (!subscription.optional && !sources.foreign().isEmpty())
+            throw new IllegalArgumentException(
+                    subscription.describeMissing(sources.foreign().getFirst()));
         subscription.describeMissingFiles(snapshot.files().keySet()).forEach(context.terminal()::say);
         sources.warnings().forEach(context.terminal()::say);
         ProcessVariables mapped = ProcessVariables.of(sources, prefix);

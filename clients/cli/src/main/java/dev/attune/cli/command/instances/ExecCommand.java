@@ -114,7 +114,8 @@ public final class ExecCommand extends BaseCommand {
         UnixRequirement.check("exec");
         Terminal terminal = context.terminal();
         var program = new SupervisedProcess(subscription.program(command), pristine, Duration.ofSeconds(graceSeconds));
-        var agent = new ProcessAgent(program, subscription.files, settings(program, terminal), terminal::say);
+        var agent = new ProcessAgent(
+                program, subscription.environment, subscription.files, settings(program, terminal), terminal::say);
         if (restartsOnChange()) subscription.markRestartable();
         TerminationSignal.accept(terminal);
         SignalForwarder.install(program, terminal);

@@ -5,7 +5,11 @@ import dev.attune.signals.statistic.Points;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/** Removes incidents that have ended from the history of a metric. Compared with an incident, a harmful change looks like an improvement. */
+/**
+ * Removes incidents that have ended from the history of a metric. Compared with an incident, a harmful change looks like an improvement.
+ *
+ * <p>Taken as noise, an outage would make any harm impossible to prove.
+ */
 public final class PastIncidents {
     private static final int LATEST_POINTS = 3;
 

@@ -16,7 +16,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Authenticates a bearer token that a trusted issuer has signed. Nothing is stored for it. Thread-safe; does not block. */
+/**
+ * Authenticates a bearer token that a trusted issuer has signed. Nothing is stored for it. Thread-safe; does not block.
+ *
+ * <p>Exchanging it for one of Attune's tokens would need a login step in every client, and a write for each start of a pod. The issuer's
+ * keys are in the store, so no request depends on the issuer, as it would with Kubernetes' TokenReview. The credential for Kubernetes'
+ * API server is a setting of the node, so that no rule can send it elsewhere.
+ */
 public final class WorkloadAuthenticator {
     private final TrustService trust;
     private final IssuerKeyRefresher refresher;

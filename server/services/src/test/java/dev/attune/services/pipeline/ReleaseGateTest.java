@@ -341,7 +341,7 @@ final class ReleaseGateTest extends InMemoryServerFixture {
         assertThat(audit(env)).contains("file.emergency " + name(env) + "/orders/default/app.yaml");
 
         assertThat(send(env, new Call("POST", FILE + "/rollback?to=2", "")).body())
-                .contains("somebody else's rollback or emergency release", rule);
+                .contains("somebody else's undo or emergency release", rule);
         assertThat(value(env)).isEqualTo("5");
         callOk("POST", env + FILE + "/rollback?to=2", "");
         assertThat(value(env)).isEqualTo("2");

@@ -357,7 +357,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         api("PUT", "envs/guarded/settings", "{\"approvals\": 1}");
         browser.open(file + "?tab=releases");
         browser.click("Roll back");
-        browser.sees("undoes somebody else's rollback or emergency release");
+        browser.sees("undoes somebody else's undo or emergency release");
         browser.confirm("Request approval");
 
         browser.sees("Pending approval");

@@ -214,7 +214,7 @@ final class IncidentTest extends SharedNodeFixture {
         ok("change release d " + id);
         assertThat(node.refused("", "apply", "d/shop", "d")).contains("release the undone value of size");
 
-        assertThat(refused(developer, "rollback d" + later)).contains("somebody else's rollback");
+        assertThat(refused(developer, "rollback d" + later)).contains("somebody else's undo");
         ok("rollback d --emergency -m outage" + later);
         assertThat(ok("get d/shop/a.properties")).isEqualTo("size=3\n");
     }
@@ -248,7 +248,7 @@ final class IncidentTest extends SharedNodeFixture {
         ok("environment settings f --approvals 1");
         InProcessCli developer = node.as("fred", "publisher");
 
-        assertThat(refused(developer, "rollback f/shop/new.properties 1")).contains("somebody else's rollback");
+        assertThat(refused(developer, "rollback f/shop/new.properties 1")).contains("somebody else's undo");
         assertThat(refused(developer, "rollback f/shop/a.properties 1")).contains("change of a secret");
         assertThat(refused(developer, "file settings f/shop/a.properties --environment-key other"))
                 .contains("remove an environment key");

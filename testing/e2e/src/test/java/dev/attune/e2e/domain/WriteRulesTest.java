@@ -189,7 +189,7 @@ final class WriteRulesTest extends SharedNodeFixture {
 
         for (String undo :
                 List.of("rollback " + file + " 3", "release " + environment + " --rollback orders/app.properties=3"))
-            assertThat(run(developer, undo)).contains("somebody else's rollback or emergency release", "frozen");
+            assertThat(run(developer, undo)).contains("somebody else's undo or emergency release", "frozen");
 
         ok("rollback " + file + " 3");
         assertThat(ok("audit list --target " + environment + "/orders"))
@@ -204,7 +204,7 @@ final class WriteRulesTest extends SharedNodeFixture {
         ok("change release " + change + " --emergency -m outage");
 
         assertThat(run(node.as("developer-" + environment, "publisher"), "change rollback " + change))
-                .contains("somebody else's rollback or emergency release", "To request approval");
+                .contains("somebody else's undo or emergency release", "To request approval");
     }
 
     @ParameterizedTest

@@ -169,8 +169,8 @@ final class AttuneCliTest {
         assertThat(run("", "history", "prod/orders/app.yaml")).isZero();
 
         assertThat(out())
-                .containsPattern("4 +canary canary")
-                .containsPattern("3 +canary \\(ended\\)")
+                .containsPattern("4 +canary rule canary")
+                .containsPattern("3 +canary rule \\(ended\\)")
                 .containsPattern("1 +current");
     }
 

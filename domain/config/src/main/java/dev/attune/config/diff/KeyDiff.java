@@ -76,7 +76,8 @@ public final class KeyDiff {
                 .toList();
     }
 
-    private static Map<String, Map<String, String>> groupByProfile(
+    /** Returns the keys of the documents that only some profiles get, by the name of their profile. */
+    public static Map<String, Map<String, String>> groupByProfile(
             String file, Format format, Bytes content, ParseLimits limits) {
         if (!format.hasKeys() || !TextFile.shown(content).contains("---")) return Map.of();
         try {

@@ -59,8 +59,7 @@ public final class GuardSampler {
             Selector exposure = events.exposure();
             return exposure == null
                     ? measureRate(events.events(), instances, end)
-                    : sum(query.totals(events.events())::count, instances, end)
-                            / sum(query.totals(exposure)::count, instances, end);
+                    : sumSinceChange(events.events(), instances, end) / sumSinceChange(exposure, instances, end);
         }
         HttpMetrics metrics = HttpMetrics.find(sent).orElse(null);
         if (metrics == null || !(guard instanceof GuardSpec.Http http)) return Double.NaN;
@@ -91,6 +90,13 @@ public final class GuardSampler {
                 .filter(id -> read(totals::count, id, end - window).findAny().isPresent())
                 .toList();
         return sum(totals::count, known, end) / known.size() / (window / 1_000.0);
+    }
+
+    /** Leaves out the steps before the change, as a verdict does. They would dilute the share that it names. */
+    private double sumSinceChange(Selector counter, List<String> instances, long end) {
+        StepTotals totals = query.totals(counter);
+        long first = stage.change().settledMillis() + query.steps().millis();
+        return sum((id, step) -> end < first || step >= first ? totals.count(id, step) : Double.NaN, instances, end);
     }
 
     private double sum(ToDoubleBiFunction<String, Long> perStep, List<String> instances, long end) {

@@ -8,6 +8,7 @@ import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.audit.SettingsDiff;
 import dev.attune.services.keyspace.EditedValue;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -122,11 +123,13 @@ public final class SignalService {
     public long put(Principal caller, SignalScope scope, SignalSettings settings) {
         require(caller, Verb.ADMIN, scope);
         Bytes key = SignalSettings.key(scope);
-        return new Transactions(reads)
-                .run(view -> EditedValue.read(view, key, SignalService::decode, SignalSettings.NONE)
-                        .commit(
-                                Operation.Put.of(key, Json.write(settings.json())),
-                                audit.record(caller.name(), "signal.settings", scope.toString(), "")));
+        return new Transactions(reads).run(view -> {
+            var stored = EditedValue.read(view, key, SignalService::decode, SignalSettings.NONE);
+            String detail = SettingsDiff.describe(stored.get().json(), settings.json());
+            return stored.commit(
+                    Operation.Put.of(key, Json.write(settings.json())),
+                    audit.record(caller.name(), "signal.settings", scope.toString(), detail));
+        });
     }
 
     private static SignalSettings decode(Bytes stored) {

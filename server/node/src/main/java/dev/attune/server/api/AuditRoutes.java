@@ -35,8 +35,9 @@ public final class AuditRoutes implements Routes {
     public void mount(RouteTable table) {
         table.add(Route.get("/api/v1/audit", Permission.ADMIN, "listAudit", this::list)
                 .query("who", "text in the name of who did it, whatever its case")
-                .query("action", "text in the action, as in secret.read")
+                .query("action", "text in the action, as in secret.read; commas separate alternatives")
                 .query("target", "text in what it was done to, as in prod/orders; a file needs no overlay")
+                .query("text", "words that are all in its target or detail")
                 .query("from", "only from this time on, as in 2026-12-24T18:00:00Z")
                 .query("to", "only before this time")
                 .query("before", "only records with smaller numbers; from the page before")
@@ -64,6 +65,7 @@ public final class AuditRoutes implements Routes {
                 request.query("who").orElse(""),
                 request.query("action").orElse(""),
                 request.query("target").orElse(""),
+                AuditTrail.Criteria.splitWords(request.query("text").orElse("")),
                 request.queryTime("from", 0),
                 request.queryTime("to", Long.MAX_VALUE));
         AuditTrail.Page page = trail.list(request.principal(), criteria, request.queryLong("before", 0), limit);

@@ -112,6 +112,8 @@ final class TuneApiTest extends SharedNodeFixture {
                         .path("why")
                         .asText())
                 .isEqualTo("incident");
+        assertThat(call("POST", tune("held", "/policies/queue/resume"), "").body())
+                .contains("Automation is switched off: cluster, by");
         call("DELETE", "/api/v1/tune/kill-switch", "");
         assertThat(json(call("GET", tune("held", "/policies/queue"), ""))
                         .path("off")

@@ -8,6 +8,7 @@ import dev.attune.config.audit.AuditRecord;
 import dev.attune.config.audit.AuditSettings;
 import dev.attune.config.audit.ChainPage;
 import dev.attune.config.audit.RollbackRecord;
+import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.http.RequestWarnings;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The hash chain of audit records. The leader appends pending records in revision order. Appending them in the audited
@@ -75,8 +77,7 @@ public final class AuditTrail {
         return new Transactions(reads).run(view -> {
             var stored = EditedValue.read(view, AuditSettings.key(), AuditSettings::decode, AuditSettings.DEFAULT);
             AuditSettings next = edit.apply(stored.get());
-            String detail = (next.keys() ? "on" : "off") + ", " + (next.keepRecords() == 0 ? "all" : next.keepRecords())
-                    + " records are kept" + (next.secretReads() ? ", secret reads are recorded" : "");
+            String detail = SettingsDiff.describe(stored.get(), next);
             stored.commit(
                     Operation.Put.of(AuditSettings.key(), next.encode()),
                     audit.record(caller.name(), "audit.settings", "keys", detail));
@@ -141,26 +142,40 @@ public final class AuditTrail {
      * A filter for audit records.
      *
      * @param who a case-insensitive substring of the actor's name; empty for any
-     * @param action a case-insensitive substring of the action; empty for any
+     * @param action case-insensitive substrings, separated by commas, of which the action must have one; empty for any
      * @param target a case-insensitive substring of the target, with or without the overlays of its files; empty for any
+     * @param words case-insensitive substrings, all of which must be in the target, the detail or the releases, as in {@code r2}
      * @param fromMillis the start time, inclusive, in epoch milliseconds
      * @param toMillis the end time, exclusive
      */
-    public record Criteria(String who, String action, String target, long fromMillis, long toMillis) {
+    public record Criteria(
+            String who, String action, String target, List<String> words, long fromMillis, long toMillis) {
         /** Matches all records. */
         public static final Criteria ALL = new Criteria("", "", 0, Long.MAX_VALUE);
 
         private static final Pattern OVERLAY = Pattern.compile("((?:^|, )[^/ ]++/[^/ ]++/)[^/ ]++/");
 
+        public Criteria {
+            words = List.copyOf(words);
+        }
+
         public Criteria(String who, String target, long fromMillis, long toMillis) {
-            this(who, "", target, fromMillis, toMillis);
+            this(who, "", target, List.of(), fromMillis, toMillis);
+        }
+
+        /** Splits a search text. The console shows the parts of an address with spaces around the slashes. */
+        public static List<String> splitWords(String text) {
+            return Stream.of(text.replace(" / ", "/").split("\\s"))
+                    .filter(each -> !each.isEmpty())
+                    .toList();
         }
 
         private boolean matches(AuditRecord each) {
             return covers(each.timeMillis())
                     && contains(each.who(), who)
                     && matchesAction(each.action())
-                    && matchesTarget(each);
+                    && matchesTarget(each, target)
+                    && words.stream().allMatch(word -> matchesWord(each, word));
         }
 
         private boolean covers(long millis) {
@@ -175,10 +190,19 @@ public final class AuditTrail {
                 case "gray.drop" -> "canary.drop";
                 default -> stored;
             };
-            return contains(stored, action) || contains(shown, action);
+            return Stream.of(action.split(",")).anyMatch(each -> contains(stored, each) || contains(shown, each));
         }
 
-        private boolean matchesTarget(AuditRecord each) {
+        private static boolean matchesWord(AuditRecord each, String word) {
+            WriteRecord write = each.write();
+            List<WriteRecord.Edit> edits = write == null || write.files() == null ? List.of() : write.files();
+            return matchesTarget(each, word)
+                    || contains(each.detail(), word)
+                    || contains(each.target().replace(" release ", " r"), word)
+                    || edits.stream().anyMatch(edit -> word.equals("r" + edit.after()));
+        }
+
+        private static boolean matchesTarget(AuditRecord each, String target) {
             return contains(each.target(), target)
                     || (!each.action().startsWith("key.")
                             && contains(OVERLAY.matcher(each.target()).replaceAll("$1"), target));
@@ -227,7 +251,8 @@ public final class AuditTrail {
         }
         if (before <= 0
                 && criteria.action.toLowerCase(Locale.ROOT).contains("secret")
-                && criteria.matchesAction("secret.read")) warnOfMissingReads(view, criteria.target);
+                && criteria.matchesAction("secret.read"))
+            warnOfMissingReads(view, criteria.words.isEmpty() ? criteria.target : criteria.words.getFirst());
         if (end > chain.first()) return new Page(links, end, 0);
         long oldestMillis = chain.first() > 1 && chain.first() < chain.end()
                 ? chain.read(chain.first()).timeMillis(chain.first())

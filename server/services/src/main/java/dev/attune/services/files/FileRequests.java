@@ -87,7 +87,12 @@ public final class FileRequests {
 
     /** Returns the file name of the path, in which a tilde or an encoded slash separates folders. */
     public static String fileName(Request request) {
-        return checked(() -> Names.requireFile("file", Names.fromSegment(request.path("file"))));
+        return fileName(Names.fromSegment(request.path("file")));
+    }
+
+    /** Validates the name of a file, which may have folders. */
+    public static String fileName(String name) {
+        return checked(() -> Names.requireFile("file", name));
     }
 
     /** Returns the {@code force} parameter, which overrides safety checks. */

@@ -53,6 +53,7 @@ public final class FileRoutes implements Routes {
                         "secrets",
                         "mask: the JSON masks secrets for every caller; reveal: the content in plaintext, audited")
                 .query("key", "with secrets=reveal: only the value of this key")
+                .query("profile", "with key: the profile whose document has it")
                 .query("brief", "true: the JSON says who released it and when, without text and keys")
                 .needs(Verb.READ)
                 .returns(200, FileResponse.class)
@@ -128,7 +129,11 @@ public final class FileRoutes implements Routes {
         String secrets = request.query("secrets").orElse("");
         if (secrets.equals("reveal")) {
             Bytes plaintext = files.reveal(
-                    request.principal(), file, view, request.query("key").orElse(""));
+                    request.principal(),
+                    file,
+                    view,
+                    request.query("key").orElse(""),
+                    request.query("profile").orElse(""));
             return content(view, plaintext).header("Cache-Control", "no-store");
         }
         if (!secrets.isEmpty() && !secrets.equals("mask"))

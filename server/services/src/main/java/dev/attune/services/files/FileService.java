@@ -3,6 +3,7 @@ package dev.attune.services.files;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.format.Documents;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
@@ -185,19 +186,23 @@ public final class FileService {
      *
      * @param key empty for the whole content
      */
-    public Bytes reveal(Principal caller, Coordinate file, FileView view, String key) {
+    public Bytes reveal(Principal caller, Coordinate file, FileView view, String key, String profile) {
         caller.require(file, Verb.READ_SECRET);
         Bytes plaintext = key.isEmpty()
                 ? secrets.revealContent(file, view.format(), view.toDelivered(file.file()), caller.rights())
-                : Bytes.utf8(secrets.reveal(file, valueOf(file, view, key), caller.rights()));
+                : Bytes.utf8(secrets.reveal(file, valueOf(file, view, key, profile), caller.rights()));
         SecretRead read = new SecretRead(file, view.release().number(), key.isEmpty() ? List.of() : List.of(key));
         secretReads.record(caller, read);
         return plaintext;
     }
 
-    private static String valueOf(Coordinate file, FileView view, String key) {
-        String value = view.keys(file.file())
-                .map(keys -> keys.get(key))
+    private static String valueOf(Coordinate file, FileView view, String key, String profile) {
+        Optional<Map<String, String>> all = profile.isEmpty()
+                ? view.keys(file.file())
+                : Optional.ofNullable(KeyDiff.groupByProfile(
+                                file.file(), view.format(), view.release().text(), NodeLimits.parsing())
+                        .get(profile));
+        String value = all.map(keys -> keys.get(key))
                 .orElseThrow(() -> new AttuneException(ErrorCode.NOT_FOUND, file + " has no such key."));
         if (view.withholds() && SecretSyntax.hasUnset(value))
             throw new AttuneException(ErrorCode.NOT_FOUND, SecretSyntax.describeWithheld(List.of(key)));

@@ -9,6 +9,7 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.audit.SettingsDiff;
 import dev.attune.services.concurrent.Futures;
 import dev.attune.services.keyspace.EditedValue;
 import dev.attune.services.keyspace.Keyspace;
@@ -64,7 +65,7 @@ public final class HistoryCompactor {
             var stored =
                     EditedValue.read(view, HistorySettings.key(), HistorySettings::decode, HistorySettings.DEFAULT);
             HistorySettings next = edit.apply(stored.get());
-            String detail = next.keepMinutes() + " minutes, " + next.keepRevisions() + " revisions";
+            String detail = SettingsDiff.describe(stored.get(), next);
             stored.commit(
                     Operation.Put.of(HistorySettings.key(), next.encode()),
                     audit.record(caller.name(), "history.settings", "keys", detail));

@@ -110,7 +110,7 @@ public final class InstanceRoutes implements Routes {
             throw FileRequests.invalid("app: missing (expected: the application whose file it is)");
         InstancePage.Criteria criteria = new InstancePage.Criteria(
                 application.isEmpty() ? "" : FileRequests.name("app", application),
-                file.isEmpty() ? "" : FileRequests.name("file", file),
+                file.isEmpty() ? "" : FileRequests.fileName(file),
                 FileRequests.name("cluster", request.query("cluster").orElse(Coordinate.DEFAULT_CLUSTER)),
                 request.queryLong("release", 0),
                 request.query("state").map(InstanceRoutes::state).orElse(null),

@@ -19,6 +19,7 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.audit.SettingsDiff;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.imports.DependencyCheck;
 import dev.attune.services.keyspace.EditedValue;
@@ -33,7 +34,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * Reads and writes the settings of files and environments, and checks the caller's permissions. Thread-safe. The reads
@@ -143,11 +143,12 @@ public final class SettingsService {
         return transactions.run(view -> {
             EditedValue<FileSettings> stored = EditedValue.read(view, key, FileSettings::decode, FileSettings.NONE);
             FileSettings next = edit.apply(stored.get());
+            String detail = SettingsDiff.describe(SettingsJson.toResponse(stored.get()), SettingsJson.toResponse(next));
             long revision = stored.commit(
                     requireAllowed(caller, inDefault, next),
                     List.of(
                             Operation.Put.of(key, next.encode()),
-                            audit.record(caller.name(), "file.settings", target, "")));
+                            audit.record(caller.name(), "file.settings", target, detail)));
             return new Updated<>(stored.get(), next, revision);
         });
     }
@@ -183,31 +184,10 @@ public final class SettingsService {
             List<Operation> writes = new ArrayList<>();
             writes.add(Operation.Put.of(key, next.encode()));
             if (!relaxed.isEmpty()) writes.add(new RelaxedRules(environment, caller.name(), relaxed).raise());
-            writes.add(audit.record(caller.name(), "environment.settings", environment, describe(next)));
+            String detail = SettingsDiff.describe(SettingsJson.toResponse(stored.get()), SettingsJson.toResponse(next));
+            writes.add(audit.record(caller.name(), "environment.settings", environment, detail));
             return new Updated<>(stored.get(), next, stored.commit(List.of(), writes));
         });
-    }
-
-    private static String describe(EnvironmentSettings settings) {
-        return "approvals=" + settings.approvals() + " freezes="
-                + settings.freezes().size()
-                + (settings.applicationApprovals().isEmpty()
-                        ? ""
-                        : " applicationApprovals=" + settings.applicationApprovals())
-                + (settings.emergencyPolicies().isEmpty()
-                        ? ""
-                        : " emergencyPolicies=" + settings.emergencyPolicies().size())
-                + (settings.delivery().protect() ? " protect=true" : "")
-                + (settings.delivery().untestedKeys().isEmpty()
-                        ? ""
-                        : " untestedKeys=" + settings.delivery().untestedKeys())
-                + settings.delivery().guards().stream()
-                        .map(each -> " guard=" + each.application() + ":" + each.name())
-                        .collect(Collectors.joining())
-                + (settings.bake() == null
-                        ? ""
-                        : " bakeSeconds=" + settings.bake().seconds() + " bakeUndo="
-                                + settings.bake().undo());
     }
 
     /** Returns the compares that hold while the gate's decision does. */

@@ -101,10 +101,15 @@ final class AuditIndexTest {
         assertThat(listActions("", "prod/shop/default/a.yaml")).containsExactly("gray.publish", "file.change");
         assertThat(listActions("secret", "shop/a.yaml")).containsExactly("secret.read");
         assertThat(listActions("canary.set", "")).containsExactly("gray.publish");
+        assertThat(listActions("secret,key.put", "a.yaml")).containsExactly("key.put", "secret.read");
+        assertThat(search(
+                        new Criteria("", "", "", Criteria.splitWords(" prod / shop / a.yaml r2 "), 0, Long.MAX_VALUE)))
+                .extracting(AuditRecord::action)
+                .containsExactly("file.change");
     }
 
     private List<String> listActions(String action, String target) {
-        return search(new Criteria("", action, target, 0, Long.MAX_VALUE)).stream()
+        return search(new Criteria("", action, target, List.of(), 0, Long.MAX_VALUE)).stream()
                 .map(AuditRecord::action)
                 .toList();
     }

@@ -376,7 +376,7 @@ final class ServicesTest {
                 Permission.KNOWN,
                 ServiceMatrix.run(by -> files.publisher().checkContent(by, FILE, published)));
         matrix.row(
-                "FileService.reveal/4",
+                "FileService.reveal/5",
                 Set.of(Verb.READ_SECRET),
                 by -> files.reader()
                         .reveal(
@@ -384,6 +384,7 @@ final class ServicesTest {
                                 FILE,
                                 new FileView(
                                         stored, Format.YAML, new Pointer(1, 1, stored.sha256(), "a", 0, 0), 1, false),
+                                "",
                                 ""));
         matrix.row(
                 "PublishService.rotate/5",

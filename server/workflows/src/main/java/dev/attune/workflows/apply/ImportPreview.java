@@ -11,10 +11,12 @@ import dev.attune.config.format.KeyPatterns;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.promotion.DifferenceKind;
 import dev.attune.config.promotion.KeyPromotion;
+import dev.attune.config.settings.FileSettings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Names;
 import dev.attune.services.files.FileJson;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.TunedKey;
@@ -50,9 +52,18 @@ final class ImportPreview {
     }
 
     ImportCheckResponse.Entry check(ImportCheckRequest.Entry entry) {
-        String path = FileRequests.name("application", ApiValues.orEmpty(entry.application())) + "/"
-                + FileRequests.name("cluster", Objects.requireNonNullElse(entry.cluster(), Coordinate.DEFAULT_CLUSTER))
-                + "/" + ApiValues.orEmpty(entry.file());
+        String application = ApiValues.orEmpty(entry.application());
+        String cluster = Objects.requireNonNullElse(entry.cluster(), Coordinate.DEFAULT_CLUSTER);
+        String name = ApiValues.orEmpty(entry.file());
+        String path = FileRequests.name("application", application) + "/" + FileRequests.name("cluster", cluster) + "/"
+                + name;
+        try {
+            Names.requireFile("file", name);
+        } catch (IllegalArgumentException e) {
+            var none = SettingsJson.toResponse(FileSettings.NONE);
+            return new ImportCheckResponse.Entry(
+                    application, cluster, name, 0, null, "refused", e.getMessage(), null, none, null);
+        }
         Bytes given = FilePreparer.decode(new DesiredFile(path, null, entry.base64(), null, null));
         // Without a content, this only reads what is stored.
         PreparedFile stored = preparer.prepare(new DesiredFile(path, null, null, null, null));

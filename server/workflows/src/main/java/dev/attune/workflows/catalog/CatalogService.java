@@ -17,6 +17,7 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
+import dev.attune.services.audit.SettingsDiff;
 import dev.attune.services.files.CatalogEntry;
 import dev.attune.services.files.CatalogReader;
 import dev.attune.services.files.EnvironmentNames;
@@ -92,7 +93,7 @@ public final class CatalogService {
                                     caller.name(),
                                     kind(application) + ".put",
                                     name(environment, application),
-                                    entry.strict() ? "strict" : "")));
+                                    stored.isEmpty() && !entry.strict() ? "" : SettingsDiff.describe(old, entry))));
         });
         return describe(caller, environment, application);
     }

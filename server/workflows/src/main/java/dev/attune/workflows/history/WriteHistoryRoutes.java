@@ -37,9 +37,7 @@ public final class WriteHistoryRoutes implements Routes {
     private Reply list(Request request) {
         String application =
                 request.query("app").map(name -> FileRequests.name("app", name)).orElse("");
-        String file = request.query("file")
-                .map(name -> FileRequests.name("file", name))
-                .orElse("");
+        String file = request.query("file").map(FileRequests::fileName).orElse("");
         if (!file.isEmpty() && application.isEmpty())
             throw FileRequests.invalid("app: missing (expected: the application whose file it is)");
         HistoryQuery query = new HistoryQuery(

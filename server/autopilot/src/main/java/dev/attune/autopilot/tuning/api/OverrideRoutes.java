@@ -37,7 +37,7 @@ public final class OverrideRoutes implements Routes {
 
     @Override
     public void mount(RouteTable table) {
-        table.add(Route.get(CLUSTER, Permission.READ, "listKillSwitches", request -> {
+        table.add(Route.get(CLUSTER, Permission.KNOWN, "listKillSwitches", request -> {
                     Map<String, ManualOverride> set = overrides.killSwitches(request.principal());
                     return Reply.json(200, new KillSwitchList(TuneJson.holds(set)));
                 })

@@ -59,13 +59,17 @@ public final class OverrideService {
         return hold;
     }
 
-    /** Resumes a paused or tripped policy. */
+    /** Resumes a paused or tripped policy. Fails if only a kill switch holds it. */
     public void resume(Principal caller, PolicyId id) {
         PolicyContext at = views.one(caller, Verb.RELEASE, id);
         String unsupported = at.policy().spec().unsupported();
         if (!unsupported.isEmpty())
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION, "The policy cannot run until you change it: " + unsupported + ".");
+        if (at.snapshot().isSwitchedOff(id, now()) && at.state().tripped().isEmpty() && !isStored(TuneKeys.pause(id)))
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "Automation is switched off: " + at.snapshot().killed(id, now()) + ".");
         TransactionBuilder transaction = new TransactionBuilder()
                 .write(Operation.Delete.of(TuneKeys.pause(id)))
                 .write(Operation.Delete.of(TuneKeys.profile(id)))
@@ -174,10 +178,15 @@ public final class OverrideService {
                     ErrorCode.PERMISSION_DENIED, "This token may not release every file of the application.");
     }
 
-    /** Returns the active kill switches, by scope. */
+    /** Returns the active kill switches, by scope, where the caller may read something. */
     public Map<String, ManualOverride> killSwitches(Principal caller) {
-        caller.require(Permission.READ);
-        return readActive(TuneKeys.killSwitches(), TuneKeys::scopeOfSwitch);
+        caller.require(Permission.KNOWN);
+        Map<String, ManualOverride> active = readActive(TuneKeys.killSwitches(), TuneKeys::scopeOfSwitch);
+        active.keySet().removeIf(scope -> {
+            String[] names = (scope.equals("cluster") ? "/" : scope + "/").split("/", -1);
+            return !caller.rights().allows(Verb.READ, names[0], names[1], "");
+        });
+        return active;
     }
 
     /** Returns the active pins of an application, by key. */

@@ -83,7 +83,7 @@ final class TuningPermissionsTest {
                 RELEASE,
                 ServiceMatrix.run(by -> holds.unpin(by, "prod", "orders", "queue.size")));
         matrix.row("OverrideService.pins/3", READ, by -> holds.pins(by, "prod", "orders"));
-        matrix.row("OverrideService.killSwitches/1", Permission.READ, holds::killSwitches);
+        matrix.row("OverrideService.killSwitches/1", Permission.KNOWN, holds::killSwitches);
         matrix.row("OverrideService.switchOff/5", RELEASE, by -> holds.switchOff(by, "prod", "orders", 0, ""));
         matrix.row(
                 "OverrideService.switchOn/3",

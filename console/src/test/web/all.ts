@@ -1,3 +1,4 @@
+import "./advice";
 import "./archive";
 import "./bake";
 import "./components";

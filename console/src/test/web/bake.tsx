@@ -35,7 +35,7 @@ test("a finding offers an undo only for the writes that can still be undone, and
   };
   const html = show("rollback");
   equal(html.match(/Undo this write/g)?.length, 1);
-  match(html, /attune canary drop.*Undone by bob.*Undo this write/s);
+  match(html, /“Delete rule”.*Undone by bob.*Undo this write/s);
   doesNotMatch(html, /disabled|<b>|<i>|<img/);
   match(show("read"), /“rollback”.* disabled/);
 });
@@ -46,10 +46,7 @@ test("a cleared write is no suspect, and is shown with its way back and the othe
   const html = render(
     <HarmCard env="prod" finding={{ ...finding, state: "not-recovered", writes, others, chart: [] }} />,
   );
-  match(
-    html,
-    /Write 7 was probably not the cause.*To bring it back.*attune repeat prod --write 7.*Write 6.*Undo this write/s,
-  );
+  match(html, /Write 7 was probably not the cause.*Repeat write.*Write 6.*Undo this write/s);
   doesNotMatch(html, /Suspect|restart/);
 });
 

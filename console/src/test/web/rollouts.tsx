@@ -1,5 +1,6 @@
 import { deepEqual, doesNotMatch, match } from "node:assert/strict";
 import { test } from "node:test";
+import { fitStages } from "../../main/web/release/plan";
 import { render } from "preact-render-to-string";
 import type { Judged, Rollout } from "../../main/web/api/types";
 import { Events } from "../../main/web/pages/rollout/events";
@@ -96,18 +97,23 @@ test("the steps of a protected write are the tests that ran", () => {
   ]);
 });
 
-test("instances that never had a stopped write are not shown as rolled back", () => {
+test("instances that never had a stopped write are not shown as undone", () => {
   deepEqual(describeSteps({ phase: "ROLLED_BACK", stop: { cause: "person" } }, "stopped"), [
     "Test on a canary: Stopped before a verdict",
     "All instances: Not reached",
   ]);
   deepEqual(describeSteps({ phase: "ROLLED_BACK", stop: { cause: "failure" } }, "passed"), [
     "Test on a canary: Passed",
-    "All instances: Rolled back",
+    "All instances: Undone",
   ]);
-  deepEqual(describeSteps({ phase: "ROLLED_BACK", onInconclusive: "hold" }), [
-    "1 instance: Rolled back",
+  deepEqual(describeSteps({ phase: "ROLLED_BACK", ended: true, stopped: true, onInconclusive: "hold" }), [
+    "1 instance: Stopped",
     "1 instance: Not reached",
     "All instances: Not reached",
   ]);
+});
+
+test("each default stage adds an instance", () => {
+  const sizes = (instances: number) => fitStages(instances).map(({ size }) => size);
+  deepEqual([5, 10, 20].map(sizes), [["1"], ["1", "30"], ["1", "10", "30"]]);
 });

@@ -2,9 +2,10 @@ import type { MaskedDraft } from "./generated";
 import { useMemo } from "preact/hooks";
 import { decodeContent, encodeContent, fromContentBody, toContentBody, type Content } from "../text/content";
 import { t } from "../i18n/words";
-import { api, call, read, readIfExists } from "./http";
+import { Problem, api, call, read, readIfExists } from "./http";
 import { useReading, type Live } from "./live";
 import type { Coordinate, FileView, ListedFile } from "./types";
+import { checkPermission, currentUser, type Caller } from "./rights";
 
 /** A release and its content. Release 0 means that the file does not exist. */
 export interface Version extends Content {
@@ -103,6 +104,12 @@ export function useCurrentVersion(file: Coordinate): Live<Version> {
   const cache = useMemo(() => ({ version: NO_FILE }), [address]);
   return useReading(address, async (signal) => {
     const release = await readCurrentRelease(file, signal);
+    if (release === 0) {
+      // The server hides a file that the user may not read, so that it looks deleted.
+      if (cache.version.release > 0) currentUser.set(await call<Caller>("GET", api`whoami`));
+      const missing = checkPermission(file, "read");
+      if (missing) throw new Problem(403, "PERMISSION_DENIED", missing);
+    }
     if (release !== cache.version.release) cache.version = await readVersion(file, release, signal);
     return cache.version;
   });

@@ -2,6 +2,7 @@
 import { t } from "../i18n/words";
 import { currentUser } from "./rights";
 import type { Change, ChangeDetails, Decision, Policy } from "./types";
+import { localize } from "../i18n/server";
 
 const isCurrentUser = (name: string) => name === currentUser.value?.name;
 
@@ -18,12 +19,25 @@ export function checkApprovals({ approvers }: Pick<Change, "approvers">, needed:
   return approvers.length < needed ? t.approvalsRaised : undefined;
 }
 
-/** Checks the approval of the value that a policy proposes. */
-export function checkProposal({ waiting }: Pick<Policy, "waiting">): string | undefined {
-  return waiting?.approvers.some(isCurrentUser) ? t.alreadyApproved : undefined;
+/** Says who has paused or pinned a policy. */
+export function describeHold({ off, pinned }: Partial<Pick<Policy, "off" | "pinned">>): string | undefined {
+  if (!off) return pinned ? `${t.pinned} ${localize(pinned)}` : undefined;
+  const [, scope, author] = /^(\S+), (by .*)$/s.exec(off) ?? [];
+  if (!scope) return localize(off);
+  return `${scope === "policy" ? t.paused : t.pausedIn(scope === "cluster" ? undefined : scope)} ${localize(author)}`;
 }
 
-/** A decision can be reverted only while its key has the value that it set, or its rollout is in progress. */
+/** Resuming a policy ends its own pause, and no kill switch. */
+export function checkResume({ off, tripped }: Pick<Policy, "off" | "tripped">): string | undefined {
+  return tripped || off.startsWith("policy, ") ? undefined : describeHold({ off });
+}
+
+/** Checks the approval of the value that a policy proposes. */
+export function checkProposal(policy: Partial<Pick<Policy, "waiting" | "off" | "pinned">>): string | undefined {
+  return policy.waiting?.approvers.some(isCurrentUser) ? t.alreadyApproved : describeHold(policy);
+}
+
+/** A decision can be undone only while its key has the value that it set, or its rollout is in progress. */
 export function checkRevert(
   { decision, key, to }: Pick<Decision, "decision" | "key" | "to">,
   policy?: Pick<Policy, "key" | "value" | "rollout">,

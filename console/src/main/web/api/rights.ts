@@ -53,6 +53,9 @@ export function checkAdministrator(): string | undefined {
 }
 
 function allows(grant: Grant, verb: Verb, scope: Partial<Coordinate>): boolean {
+  // An environment's rules affect all of its files, so the grant must cover them all.
+  if (verb === "admin" && scope.application === undefined && (grant.application !== "*" || grant.file !== "*"))
+    return false;
   return (
     (grant.verbs.includes(verb) ||
       (!["emergency", "observe", "issue-token"].includes(verb) && grant.verbs.includes("admin"))) &&

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { filePath, maskNewSecrets } from "../api/files";
+import { NO_FILE, filePath, maskNewSecrets, readVersion } from "../api/files";
 import { ONCE, useLive, useReading } from "../api/live";
 import type { Coordinate, Difference, KeyChange } from "../api/types";
 import { encodeContent, looksBinary, type Content } from "../text/content";
@@ -138,6 +138,13 @@ export function ReleaseDiff({ file, from, to }: { file: Coordinate; from?: numbe
     { cluster: file.cluster, from: from || undefined, to, keysUpToLines, context: CONTEXT_LINES },
     ONCE,
   );
+  if (diff.problem?.code === "NOT_FOUND")
+    return (
+      <>
+        <Notice tone="idle">{t.earlierReleaseGone}</Notice>
+        <WholeRelease file={file} release={to} />
+      </>
+    );
   return (
     <>
       {diff.value?.keysLeftOut && (
@@ -148,6 +155,11 @@ export function ReleaseDiff({ file, from, to }: { file: Coordinate; from?: numbe
       <Shown of={diff}>{(found) => <DifferenceView of={found} />}</Shown>
     </>
   );
+}
+
+export function WholeRelease({ file, release }: { file: Coordinate; release: number }) {
+  const version = useReading(release, (signal) => readVersion(file, release, signal), ONCE);
+  return <Shown of={version}>{(content) => <ContentDiff before={NO_FILE} after={content} />}</Shown>;
 }
 
 /** Pairs each removed line with the added line that replaces it. */

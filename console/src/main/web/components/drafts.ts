@@ -13,6 +13,8 @@ export interface Draft {
   content: Content;
   /** The release that the content was made from. */
   base: Version;
+  /** The note of the write that this draft tries again. */
+  note?: string;
   /** The change request that this draft revises. */
   change?: string;
   /** The canary rule whose values this draft edits. */

@@ -33,15 +33,21 @@ export function useEnvironmentNames(): string[] {
     .sort((a, b) => rank(a) - rank(b));
 }
 
-/** A banner for the environment's current freeze window, if there is one. */
-export function FreezeNotice({ env }: { env: string }) {
+/** Returns why the environment takes no release now, during a freeze window. */
+export function useFreezeRefusal(env: string): string | undefined {
   const now = useNow(30_000);
   const settings = useLive<EnvironmentSettings>(api`envs/${env}/settings`, {}, 60).value;
   const freeze = settings?.freezes.find(({ from, to }) => Date.parse(from) <= now && now < Date.parse(to));
-  if (!freeze) return null;
+  return freeze && t.frozen(freeze.reason, fully(new Date(freeze.to)));
+}
+
+/** A banner for the environment's current freeze window, if there is one. */
+export function FreezeNotice({ env }: { env: string }) {
+  const frozen = useFreezeRefusal(env);
+  if (!frozen) return null;
   return (
     <Notice tone="warning" action={<Button label={t.freezes} href={at.section(env, "settings")} />}>
-      {t.frozen(freeze.reason, fully(new Date(freeze.to)))}
+      {frozen}
     </Notice>
   );
 }

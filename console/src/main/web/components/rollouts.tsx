@@ -7,6 +7,7 @@ import { Ago } from "../ui/time";
 import { t } from "../i18n/words";
 import { at } from "./here";
 import { currentUser } from "../api/rights";
+import { namePhase } from "../ui/stages";
 
 const PHASE_TONES: Partial<Record<Phase, Tone>> = {
   COMMITTED: "done",
@@ -17,13 +18,14 @@ const PHASE_TONES: Partial<Record<Phase, Tone>> = {
   QUEUED: "idle",
 };
 
-export function rolloutStatus({ paused, ended, phase, restart, stop }: Rollout): Status {
+export function rolloutStatus(rollout: Rollout): Status {
+  const { paused, ended, phase, restart, stop } = rollout;
   if (ended && stop?.cause === "cancel") return { tone: "idle", label: t.cancelled };
   if (paused && !ended) return { tone: "warning", label: t.paused };
   const tone = PHASE_TONES[phase] ?? "active";
   // A restart alone releases nothing.
   if (ended && restart?.pendingOnly) return { tone, label: t.writeOutcomes[tone === "done" ? "completed" : "failed"] };
-  return { tone, label: t.phases[phase] };
+  return { tone, label: namePhase(rollout) };
 }
 
 export function changesFile(rollout: Rollout, file: Coordinate): boolean {

@@ -6,7 +6,7 @@ import { localize } from "../i18n/server";
 import { t, translate } from "../i18n/words";
 import { useStore } from "../state/store";
 import { Button } from "../ui/button";
-import { listSteps } from "../ui/stages";
+import { listSteps, namePhase } from "../ui/stages";
 import { Notice, type Tone } from "../ui/status";
 import { useNow } from "../ui/time";
 import { at, useHere } from "./here";
@@ -81,7 +81,7 @@ function describe({ state: { outcome, rollout, cancelled } }: Submission, now: n
   if (cancelled) return ["active", t.cancelling];
   if (!rollout) return ["active", t.waitingForCanary];
   const step = listSteps(rollout, now).find(({ current }) => current);
-  return ["active", step ? `${step.name}: ${step.detail}` : t.phases[rollout.phase]];
+  return ["active", step ? `${step.name}: ${step.detail}` : namePhase(rollout)];
 }
 
 function describeFailure(failure: unknown): string {

@@ -17,7 +17,10 @@ export interface Find {
 
 /** What is known without asking: pages, rollouts and files by their names. Every word has to be there. */
 export function findsHere(q: string, estate: Estate | undefined, files: SearchableFile[]): Find[] {
-  const words = q.toLowerCase().split(/\s+/).filter(Boolean);
+  const words = q
+    .toLowerCase()
+    .split(/[\s/]+/)
+    .filter(Boolean);
   if (words.length === 0) return [];
   const fits = (text: string) => {
     const lower = text.toLowerCase();

@@ -4,9 +4,10 @@ const ACTIONS: Record<string, string> = {
   "file.intended": "Intended effect",
   "file.publish": "Release file",
   "file.refused": "Release refused",
+  "file.rollback": "Undo release",
   "file.repair": "Release during an incident",
-  "gray.promote": "Release canary to all",
-  "gray.publish": "Start canary",
+  "gray.promote": "Release canary rule to all",
+  "gray.publish": "Set canary rule",
   "key.txn": "Run transaction",
   "leader.transfer": "Transfer leadership",
   login: "Sign in",
@@ -35,7 +36,9 @@ const VERBS: Record<string, string> = {
   drop: "delete",
   put: "save",
   reopen: "withdraw",
-  rollback: "roll back",
+  rollback: "undo",
+  revert: "undo",
+  abort: "stop",
   set: "save",
 };
 

@@ -1,4 +1,5 @@
 import { preferences } from "../state/preferences";
+import { adviseControls } from "./advice";
 
 let toChinese: ((message: string) => string) | undefined;
 
@@ -12,7 +13,12 @@ export async function loadServerMessages(): Promise<void> {
   }
 }
 
-/** Returns a message of the server in the reader's language. Do not pass text that a user wrote. */
+/** Returns a message of the server in the reader's language, with the console's controls for its advice. Do not pass text that a user wrote. */
 export function localize(message: string | null | undefined): string {
+  return adviseControls(translateMessage(message));
+}
+
+/** Returns a message of the server in the reader's language, and otherwise as it is. */
+export function translateMessage(message: string | null | undefined): string {
   return message && preferences.language === "zh" && toChinese ? toChinese(message) : (message ?? "");
 }

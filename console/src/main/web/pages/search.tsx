@@ -15,7 +15,7 @@ import { t } from "../i18n/words";
 const CONTEXT = 80;
 
 export function SearchPage({ query }: { query: URLSearchParams }) {
-  const q = query.get("q") ?? "";
+  const q = query.get("q")?.trim() ?? "";
   const after = query.get("after") ?? undefined;
   const found = useReading(q ? `${after} ${q}` : undefined, (signal) => readHits(q, after, signal), ONCE);
   return (

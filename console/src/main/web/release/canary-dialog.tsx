@@ -14,13 +14,14 @@ import { toContentBody, type Content } from "../text/content";
 import { formatLabels } from "../text/labels";
 import { Card } from "../ui/card";
 import { applyEdit } from "../ui/conflicts";
-import { FormDialog, watchDialog } from "../ui/dialog";
+import { watchDialog } from "../ui/dialog";
 import { Checkbox, Field, PairsEditor } from "../ui/fields";
 import { FormValues, splitList } from "../ui/form";
 import { Shown } from "../ui/shown";
 import { CanaryMatches } from "./canary-matches";
 import { awaitTypingPause } from "./editing";
 import { submitChange, toFileEdit, write } from "./submit";
+import { GatedDialog } from "./gated-dialog";
 
 export const rulePath = (file: Coordinate, name: string) => `${filePath(file)}/gray/${encodeURIComponent(name)}`;
 
@@ -152,7 +153,9 @@ export function RuleDialog({ file, stable, rule, rules }: Target & { rule?: Cana
     if (draft && findDraft(file) === draft) discardDraft(file);
   };
   return (
-    <FormDialog
+    <GatedDialog
+      env={file.environment}
+      exempt={needsApproval || !draft}
       large
       title={rule ? t.editNamed(rule.name) : t.newRule}
       action={needsApproval ? t.requestApproval : rule ? t.save : t.startCanary}
@@ -195,7 +198,7 @@ export function RuleDialog({ file, stable, rule, rules }: Target & { rule?: Cana
         {name && <Shown of={preview}>{(found) => <CanaryMatches preview={found} />}</Shown>}
       </div>
       <Field name="note" label={t.releaseNote} maxLength={500} />
-    </FormDialog>
+    </GatedDialog>
   );
 }
 
@@ -228,7 +231,9 @@ export function ReleaseRuleDialog({ file, stable, rule: { name, release } }: Tar
       },
     );
   return (
-    <FormDialog
+    <GatedDialog
+      env={file.environment}
+      exempt={needsApproval}
       large
       title={`${t.releaseCanary} · ${file.environment}`}
       action={needsApproval ? t.requestApproval : t.releaseCanary}
@@ -239,6 +244,6 @@ export function ReleaseRuleDialog({ file, stable, rule: { name, release } }: Tar
         <ReleaseDiff file={file} from={stable} to={release} />
       </Card>
       <Field name="note" class="first" label={t.releaseNote} maxLength={500} />
-    </FormDialog>
+    </GatedDialog>
   );
 }

@@ -16,7 +16,7 @@ export function PlanSummary({ rollout }: { rollout: RolloutRequest }) {
     [t.strategy, translate(t.strategies, strategy)],
     [t.stages, strategy === "progressive" && stages && [...stages.map(describeStage), t.allInstances].join(" → ")],
     [t.guards, guards && describeGuards(guards)],
-    [t.ifInconclusive, guards && (inconclusive === "revert" ? t.rollBack : t.pause)],
+    [t.ifInconclusive, guards && (inconclusive === "revert" ? t.abort : t.pause)],
     [t.restarts, restarts && t.restartInstances],
     [t.ifOtherRollout, taken !== "refuse" && translate(t.ifLocked, taken)],
     [t.details, rest.join("\n")],

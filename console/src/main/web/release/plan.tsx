@@ -1,5 +1,6 @@
+import { useLayoutEffect } from "preact/hooks";
 import { api, invalidInput } from "../api/http";
-import { useLive } from "../api/live";
+import { ONCE, useLive } from "../api/live";
 import type { ChangeDetails, Check, Coordinate, EnvironmentSettings, InstancePage, RolloutRequest } from "../api/types";
 import { useSuggestedExpressions } from "../components/metrics";
 import { describeHolder, useRolloutOf } from "../components/rollouts";
@@ -204,6 +205,14 @@ function RestartField({
   );
 }
 
+/** Returns the default stages without those that would add none of so many instances. */
+export function fitStages(instances: number): Plan["stages"] {
+  const sizes = DEFAULT_PLAN.stages.map(({ size, unit }) =>
+    Math.max(1, unit === "count" ? Number(size) : Math.floor((instances * Number(size)) / 100)),
+  );
+  return DEFAULT_PLAN.stages.filter((_, i) => sizes[i] !== sizes[i - 1]);
+}
+
 function StageFields({
   file,
   plan,
@@ -215,6 +224,14 @@ function StageFields({
   plan: Plan;
   update: (changes: Partial<Plan>) => void;
 }) {
+  const count = useLive<InstancePage>(
+    api`envs/${file.environment}/instances`,
+    { app: file.application, limit: 1 },
+    ONCE,
+  ).value?.count;
+  useLayoutEffect(() => {
+    if (count && plan.stages === DEFAULT_PLAN.stages) update({ stages: fitStages(count) });
+  }, [count]);
   const expressions = useSuggestedExpressions(file.environment, file.application);
   return (
     <div class="inset stack">
@@ -227,7 +244,14 @@ function StageFields({
       >
         {(stage, set) => (
           <>
-            <RowInput type="number" min={1} label={t.stageSize} value={stage.size} onValue={(size) => set({ size })} />
+            <RowInput
+              type="number"
+              min={1}
+              max={stage.unit === "percent" ? 100 : undefined}
+              label={t.stageSize}
+              value={stage.size}
+              onValue={(size) => set({ size })}
+            />
             <Select
               compact
               label={t.unit}
@@ -297,7 +321,7 @@ function StageFields({
       {(plan.defaultGuards || plan.guards.length > 0) && (
         <Select
           label={t.ifInconclusive}
-          options={{ hold: t.pause, revert: t.rollBack }}
+          options={{ hold: t.pause, revert: t.abort }}
           value={plan.inconclusive}
           onChange={(inconclusive) => update({ inconclusive })}
         />

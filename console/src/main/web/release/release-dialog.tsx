@@ -12,13 +12,12 @@ import { LiveForecast } from "../components/forecast";
 import { at, go } from "../components/here";
 import { Button } from "../ui/button";
 import { Card } from "../ui/card";
-import { FormDialog, closeDialog, watchDialog } from "../ui/dialog";
+import { closeDialog, watchDialog } from "../ui/dialog";
 import { Checkbox, Field, toggleItem } from "../ui/fields";
 import { FormValues } from "../ui/form";
 import { usePortion } from "../ui/portion";
 import { ErrorNotice } from "../ui/shown";
 import { Notice, Pill } from "../ui/status";
-import { fully } from "../ui/time";
 import { localize } from "../i18n/server";
 import { t } from "../i18n/words";
 import { discardDraft, findDraft, openDrafts, useDrafts, type Draft } from "../components/drafts";
@@ -30,6 +29,7 @@ import { DEFAULT_PLAN, PlanFields, toPlan, type Plan } from "./plan";
 import { ReviewerFields } from "./reviewers";
 import { submitDrafts, toFileEdit, type Route } from "./submit";
 import { EmergencyField, SourceNotice } from "./emergency";
+import { GatedDialog } from "./gated-dialog";
 
 /** An operation that the server has planned and will carry out. The drafts only show its result. */
 interface PlannedOperation {
@@ -113,9 +113,7 @@ export function ReleaseDialog({
     if (operation?.blocked) return operation.blocked;
     // The server validates several files together on submit, because they may depend on each other.
     if (selected.length === 1 && checks.value[0]?.valid === false) return t.fixErrors;
-    if (approvals > 0) return undefined;
-    const freeze = !emergency && plan.due === undefined && checks.value[0]?.freeze;
-    return freeze ? t.frozen(freeze.reason, fully(new Date(freeze.until))) : checkPermission(files, "release");
+    return approvals > 0 ? undefined : checkPermission(files, "release");
   };
   const submit = async (values: FormValues) => {
     const isOpen = watchDialog();
@@ -136,7 +134,9 @@ export function ReleaseDialog({
   };
   const action = emergency ? t.emergencyRelease : approvals > 0 ? t.requestApproval : releaseLabel(env, plan);
   return (
-    <FormDialog
+    <GatedDialog
+      env={env}
+      exempt={emergency || approvals > 0 || plan.due !== undefined}
       large
       title={t.reviewIn(env)}
       action={action}
@@ -196,7 +196,7 @@ export function ReleaseDialog({
         class="first"
         required={emergency}
         label={t.releaseNote}
-        initial={note || revised?.message.split("\n", 1)[0]}
+        initial={note || drafts[0]!.note || revised?.message.split("\n", 1)[0]}
         placeholder={emergency ? undefined : defaultNote}
         maxLength={500}
       />
@@ -220,7 +220,7 @@ export function ReleaseDialog({
           {t.approvalHelp(approvals)} {operation && t.releasesIfApproved}
         </Notice>
       )}
-    </FormDialog>
+    </GatedDialog>
   );
 }
 

@@ -1,16 +1,14 @@
 import { useState } from "preact/hooks";
 import { countApprovals, useEnvironment } from "../api/estate";
-import { NO_FILE, fileLabel, filePath, readVersion } from "../api/files";
+import { fileLabel, filePath, readVersion } from "../api/files";
 import type { FileRollbackPlan } from "../api/generated";
 import { ONCE, useReading } from "../api/live";
 import { usePreview } from "../api/preview";
 import { checkPermission, type Verb } from "../api/rights";
 import type { Coordinate } from "../api/types";
-import { ContentDiff, ReleaseDiff } from "../components/difference";
-import { FreezeNotice } from "../components/environment";
+import { ReleaseDiff, WholeRelease } from "../components/difference";
 import { at, go } from "../components/here";
 import { Card } from "../ui/card";
-import { FormDialog } from "../ui/dialog";
 import { Checkbox, Field } from "../ui/fields";
 import { usePortion } from "../ui/portion";
 import { Shown } from "../ui/shown";
@@ -20,6 +18,7 @@ import { localize } from "../i18n/server";
 import { t } from "../i18n/words";
 import { EmergencyField } from "./emergency";
 import { submitChange, toFileEdit, write } from "./submit";
+import { GatedDialog } from "./gated-dialog";
 
 /** A step from the current release of a file to an earlier one. Release 0 means that the file does not exist. */
 export interface Move {
@@ -45,7 +44,7 @@ export function RollbackDialog(move: Move) {
   const gated = !mayRollBack || emergency || plan.value?.restriction !== undefined;
   const approvals = countApprovals(useEnvironment(env), files);
   const needsApproval = approvals > 0 && gated && !emergency;
-  const title = deletes ? t.deleteFile : from === 0 ? t.restoreRelease(to) : t.rollBackTo(to);
+  const title = deletes ? t.deleteFile : t.restoreRelease(to);
 
   const submit = async (message: string): Promise<string> => {
     if (needsApproval) {
@@ -64,13 +63,15 @@ export function RollbackDialog(move: Move) {
         "POST",
         `${filePath(file)}/rollback`,
         { query: { ...query, to }, ifMatch: from },
-        from === 0 ? t.released : t.rolledBackToast,
+        from === 0 ? t.released : t.undone,
       );
     return at.file(file, { tab: "releases" });
   };
   const verbs: Verb[] = needsApproval ? ["edit"] : deletes ? ["edit", "release"] : ["rollback"];
   return (
-    <FormDialog
+    <GatedDialog
+      env={env}
+      exempt={!gated || emergency || needsApproval}
       large
       danger
       title={`${title} · ${env}`}
@@ -88,7 +89,6 @@ export function RollbackDialog(move: Move) {
           <small class="block">{localize(plan.value?.restriction)}</small>
         </Notice>
       )}
-      {gated && <FreezeNotice env={env} />}
       {gated && <EmergencyField files={files} checked={emergency} onChange={setEmergency} />}
       {!needsApproval && (
         <details>
@@ -98,7 +98,7 @@ export function RollbackDialog(move: Move) {
           </Checkbox>
         </details>
       )}
-    </FormDialog>
+    </GatedDialog>
   );
 }
 
@@ -153,11 +153,6 @@ function MoveCard({ file, from, to }: Move) {
       )}
     </Card>
   );
-}
-
-export function WholeRelease({ file, release }: { file: Coordinate; release: number }) {
-  const version = useReading(release, (signal) => readVersion(file, release, signal), ONCE);
-  return <Shown of={version}>{(content) => <ContentDiff before={NO_FILE} after={content} />}</Shown>;
 }
 
 export function DeletionNotice() {

@@ -6,12 +6,10 @@ import type { RollbackPlan, RollbackPlanFile } from "../api/generated";
 import { useRetained, type Live } from "../api/live";
 import type { WithWarnings } from "../api/preview";
 import { checkPermission } from "../api/rights";
-import { FreezeNotice } from "../components/environment";
 import { at, go } from "../components/here";
 import { ChangedEntries } from "../components/values";
 import { MASK } from "../text/marks";
 import { Card } from "../ui/card";
-import { FormDialog } from "../ui/dialog";
 import { Checkbox, Field } from "../ui/fields";
 import { usePortion } from "../ui/portion";
 import { Shown } from "../ui/shown";
@@ -20,6 +18,7 @@ import { Warnings } from "../ui/warnings";
 import { t } from "../i18n/words";
 import { EmergencyField } from "./emergency";
 import { DeletionNotice } from "./rollback-dialog";
+import { GatedDialog } from "./gated-dialog";
 
 type Plan = Pick<RollbackPlan, "files" | "endedRollouts" | "restriction"> & { abortedRollout?: number };
 
@@ -61,7 +60,9 @@ export function RollbackPlanDialog({ env, title, plan, action, blocked, submit, 
       : release({ message, emergency: urgent || undefined, strategy: immediate ? "immediate" : undefined });
   const verb = requests ? "edit" : abortedRollout ? "release" : "rollback";
   return (
-    <FormDialog
+    <GatedDialog
+      env={env}
+      exempt={restriction === undefined || urgent || requests}
       large
       danger
       title={title}
@@ -80,7 +81,6 @@ export function RollbackPlanDialog({ env, title, plan, action, blocked, submit, 
       {children}
       {restriction && (
         <>
-          <FreezeNotice env={env} />
           {requests && <Notice tone="active">{t.rollbackNeedsApproval}</Notice>}
           <EmergencyField files={locations} checked={emergency} onChange={setEmergency} />
         </>
@@ -104,7 +104,7 @@ export function RollbackPlanDialog({ env, title, plan, action, blocked, submit, 
           </Checkbox>
         </details>
       )}
-    </FormDialog>
+    </GatedDialog>
   );
 }
 

@@ -46,7 +46,7 @@ export function RollbackToTimeDialog({ env, app, time, shared }: Props) {
   const rotated = decision?.secrets ?? undecidedSecrets;
 
   const release = async (options: ReleaseOptions) => {
-    await write("POST", path, { query: { ...scope, digest, ...options } }, t.rolledBackToast);
+    await write("POST", path, { query: { ...scope, digest, ...options } }, t.undone);
     // The history shows the outcome, and how many instances have applied it.
     return app ? at.story(env, app) : at.home;
   };

@@ -24,13 +24,13 @@ export function UndoDialog({ env, target }: Props) {
     // As in `attune change rollback`, this route deletes the files that the change created, with only the permission to roll back.
     if ("change" in target && !options.emergency && !options.strategy) {
       const own = api`envs/${env}/changes/${target.change}/rollback`;
-      return at.change(env, (await write<Change>("POST", own, { query: { ...options } }, t.rolledBackToast)).id);
+      return at.change(env, (await write<Change>("POST", own, { query: { ...options } }, t.undone)).id);
     }
     const done = await write<UndoResponse>(
       "POST",
       path,
       { query: { ...target, ...options } },
-      abortedRollout ? t.abortingToast : t.rolledBackToast,
+      abortedRollout ? t.abortingToast : t.undone,
     );
     if (done.abortedRollout) return at.rollout(env, done.abortedRollout);
     return "write" in target || !done.change ? undefined : at.change(env, done.change.id);

@@ -15,6 +15,7 @@ import { t, translate } from "../i18n/words";
 import { BakeResults } from "./bake-results";
 import { RollbackToTimeDialog } from "./rollback-to-time";
 import { UndoDialog } from "./undo-dialog";
+import { RepeatButton } from "./repeat";
 
 /** Further changed keys are only counted. */
 const KEYS_MAX = 5;
@@ -53,8 +54,12 @@ export function WriteTable({ writes, app, mixed, withoutRollback }: Props) {
           {
             title: t.status,
             kind: "narrow",
-            cell: ({ outcome, undone }) =>
-              undone ? <Pill tone="reverted" label={t.undone} /> : <WriteOutcomePill outcome={outcome} />,
+            cell: ({ outcome, undone, stopped }) =>
+              undone ? (
+                <Pill tone="reverted" label={t.undone} />
+              ) : (
+                <WriteOutcomePill outcome={outcome} stopped={stopped} />
+              ),
           },
           { title: t.details, kind: "text", cell: (write) => <WriteDetails write={write} mixed={mixed} /> },
           {
@@ -94,6 +99,9 @@ function WriteActions({ write, app }: { write: Write; app?: string }) {
           onClick={() => openDialog(<UndoDialog env={environment} target={{ write: revision }} />)}
         />
       )}
+      {(write.stop?.repeatCommand || undone?.by === "attune:bake-time") && (
+        <RepeatButton env={environment} target={{ write: revision }} />
+      )}
       <Button
         label={t.rollBackToBefore}
         blocked={checkPermission({ environment, application: app }, "rollback")}
@@ -103,7 +111,8 @@ function WriteActions({ write, app }: { write: Write; app?: string }) {
   );
 }
 
-export function WriteOutcomePill({ outcome }: { outcome: string }) {
+export function WriteOutcomePill({ outcome, stopped }: { outcome: string; stopped?: boolean }) {
+  if (stopped) return <Pill tone="failed" label={t.writeStopped} />;
   return <Pill tone={TONES[outcome] ?? "idle"} label={translate(t.writeOutcomes, outcome)} />;
 }
 

@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { showFailure } from "./dialog-state";
+import { showFailure, showRefusal } from "./dialog-state";
 import { Icon, type IconName } from "./icon";
 
 export interface ButtonProps {
@@ -46,6 +46,8 @@ export function Button({ label, icon, iconOnly, kind, blocked, disabled, submit,
       type={submit ? "submit" : "button"}
       disabled={busy || disabled || Boolean(blocked)}
       onClick={click}
+      // A touch screen has no tooltips, and a disabled button gets no clicks.
+      onPointerUp={blocked ? () => showRefusal(blocked) : undefined}
     >
       {content}
     </button>

@@ -15,9 +15,14 @@ import { Submission, submissions } from "../api/submissions";
 import { Stages } from "./stages";
 import { Notice } from "./status";
 
-/** Shows a dialog in place of the one that is open. */
-export function openDialog(dialog: JSX.Element): void {
-  opened.set({ dialog });
+/** Shows a dialog in place of the one that is open. If the user dismisses it, `back` opens. */
+export function openDialog(dialog: JSX.Element, back?: JSX.Element): void {
+  opened.set({ dialog, back });
+}
+
+function dismissDialog(): void {
+  const back = opened.value && "dialog" in opened.value && opened.value.back;
+  opened.set(back ? { dialog: back } : undefined);
 }
 
 export function closeDialog(): void {
@@ -129,13 +134,14 @@ export function FormDialog({ title, large, onSubmit, ...form }: FormProps & { ti
       submission.update({ outcome: { failure } });
     }
   };
+  const progress = running.current?.state.progress;
+  const close = () => (running.current?.state.progress ? closeDialog() : dismissDialog());
   const cancel = () => {
     running.current?.cancel();
-    closeDialog();
+    close();
   };
-  const progress = running.current?.state.progress;
   return (
-    <Dialog title={title} kind={large ? "large" : undefined}>
+    <Dialog title={title} kind={large ? "large" : undefined} close={close}>
       <Form
         {...form}
         onSubmit={submit}

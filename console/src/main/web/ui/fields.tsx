@@ -96,8 +96,13 @@ export function Filter({ label, value, onChange }: FilterProps) {
   );
 }
 
+/** Returns whether the texts of a row have every word of the filter. */
 export function matchesFilter(filter: string, ...texts: (string | undefined)[]): boolean {
-  return texts.join(" ").toLowerCase().includes(filter.trim().toLowerCase());
+  const row = texts.join(" ").toLowerCase();
+  return filter
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => row.includes(word));
 }
 
 interface ListEditorProps<Item> {

@@ -25,6 +25,11 @@ interface Step {
 
 export const isProtectedWrite = ({ onInconclusive }: Rollout) => onInconclusive === "proceed";
 
+/** Names the phase of a rollout. The server says whether one that has failed was stopped before it reached all instances. */
+export function namePhase({ phase, stopped, ended }: Rollout): string {
+  return stopped ? (ended ? t.writeStopped : t.phases.ABORTING) : t.phases[phase];
+}
+
 const isStopped = ({ phase }: Rollout) => ["ABORTING", "ABORTED", "ROLLING_BACK", "ROLLED_BACK"].includes(phase);
 
 /** Between two tests, the server waits for a recovery and compares nothing. It counts that time towards the next stage. */
@@ -66,7 +71,7 @@ export function listSteps(rollout: Rollout, now: number): Step[] {
       return index === current
         ? describeCurrent(rollout, step, now)
         : { name, tone: "idle", progress: 0, detail: millis ? span(millis) : t.pending };
-    if (index === current) return { name, tone: "failed", progress: 1, detail: t.phases[rollout.phase] };
+    if (index === current) return { name, tone: "failed", progress: 1, detail: namePhase(rollout) };
     // Only the last stage leads to all instances, and the record does not say whether it has.
     return {
       name,
@@ -111,7 +116,7 @@ function describeRelease(rollout: Rollout, now: number): Step {
   const last = rollout.tests?.at(-1);
   const cause = rollout.stop?.cause;
   if (last?.outcome === "passed" || last?.outcome === "not-judged")
-    return { name, tone: "failed", progress: 1, detail: t.phases[rollout.phase] };
+    return { name, tone: "failed", progress: 1, detail: namePhase(rollout) };
   // Somebody may have advanced it between two tests.
   const isCertain =
     rollout.phase.startsWith("ABORT") ||

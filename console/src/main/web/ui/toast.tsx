@@ -6,6 +6,7 @@ import { Button } from "./button";
 import { Notice } from "./status";
 import { Warnings } from "./warnings";
 import { Store, useStore } from "../state/store";
+import { refusal } from "./dialog-state";
 
 const VISIBLE_MILLIS = 5_000;
 const current = new Store<{ text: string; warning?: string } | undefined>(undefined);
@@ -24,6 +25,7 @@ function dismissWarnings(): void {
 export function ToastHost({ children }: { children?: ComponentChildren }) {
   const toast = useStore(current);
   const warnings = useStore(writeWarnings);
+  const reason = useStore(refusal);
 
   // They must not outlast a logout.
   useEffect(() => dismissWarnings, []);
@@ -35,6 +37,7 @@ export function ToastHost({ children }: { children?: ComponentChildren }) {
           {toast.warning && <span class="block">{toast.warning}</span>}
         </Notice>
       )}
+      {reason && <Notice tone="warning">{reason}</Notice>}
       {children}
       <Warnings of={warnings} action={<Button label={t.close} onClick={dismissWarnings} />} />
     </div>

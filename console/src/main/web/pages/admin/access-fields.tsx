@@ -31,6 +31,15 @@ export function AccessSummary({ role, groups, ...permissions }: Access) {
   );
 }
 
+/** Returns what a row shows of a user's or token's access, for a filter. */
+export function listAccessWords({ role, groups = [], grants = [] }: Access): string[] {
+  const granted = grants.flatMap(({ environment, application, file, verbs }) => [
+    `${environment}/${application}/${file}`,
+    ...verbs.map((verb) => translate(t.verbs, verb)),
+  ]);
+  return [translate(t.tokenRoles, role), ...groups, ...granted];
+}
+
 type Holder = "user" | "token";
 
 type Named = Access & { name: string; id?: string; source?: string };

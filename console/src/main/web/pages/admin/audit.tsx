@@ -4,14 +4,14 @@ import { ONCE, useReading } from "../../api/live";
 import type { AuditRecord, Coordinate, Releases } from "../../api/types";
 import { at, setQuery } from "../../components/here";
 import { Card } from "../../ui/card";
-import { Field } from "../../ui/fields";
+import { Field, matchesFilter } from "../../ui/fields";
 import { Page } from "../../ui/page";
 import { usePortion } from "../../ui/portion";
 import { Shown } from "../../ui/shown";
 import { Notice } from "../../ui/status";
 import { Pager, Table } from "../../ui/table";
 import { Time, fully, parseLocalTime } from "../../ui/time";
-import { localize } from "../../i18n/server";
+import { translateMessage } from "../../i18n/server";
 import { t, translate } from "../../i18n/words";
 import { trimSentence } from "../policies/status";
 import {
@@ -27,23 +27,39 @@ import { useAuditSearch } from "./audit-search";
 
 const ACTIONS = ["secret.read", "file.", "change.", "token.", "group.", "user.", "login"];
 
+/** The codes of the actions that the page has shown. The server knows them only by these. */
+const seenActions = new Set<string>();
+
+/** Returns the text and the codes of the actions whose names have it, or nothing if there are none. */
+function findActions(text: string): string | undefined {
+  const codes = text ? [...seenActions].filter((code) => matchesFilter(text, t.auditAction(code))) : [];
+  return codes.length > 0 ? [text, ...codes].join() : undefined;
+}
+
 export function AuditPage({ query }: { query: URLSearchParams }) {
-  const { who, action, target, from = "", to = "", before } = Object.fromEntries(query);
+  const { who, action, codes, target, from = "", to = "", before } = Object.fromEntries(query);
   const [page, left] = useAuditSearch({
     who,
-    action,
-    target,
+    action: codes ?? action,
+    text: target,
     from: parseLocalTime(from),
     to: parseLocalTime(to),
     before,
   });
+  page.value?.records.forEach((record) => seenActions.add(record.action));
   const filter = (name: string, label: string, type = "text") => (
     <Field
       label={label}
       type={type}
       suggestions={name === "action" ? ACTIONS : undefined}
       initial={query.get(name) ?? ""}
-      onChange={(event) => setQuery({ [name]: event.currentTarget.value, before: undefined })}
+      onChange={({ currentTarget: { value } }) =>
+        setQuery({
+          [name]: value.trim(),
+          before: undefined,
+          ...(name === "action" && { codes: findActions(value.trim()) }),
+        })
+      }
     />
   );
   return (
@@ -68,7 +84,7 @@ export function AuditPage({ query }: { query: URLSearchParams }) {
                 rows={foldRollouts(records)}
                 rowKey={({ number }) => number}
                 portion={30}
-                empty={t.nothingThen}
+                empty={target ? t.noAuditHits : t.nothingThen}
                 columns={[
                   { title: t.time, kind: "narrow soft", cell: ({ time }) => <Time at={time} /> },
                   { title: t.author, kind: "narrow", cell: (record) => record.who },
@@ -116,7 +132,7 @@ function AccessTarget({ id, name, login, detail }: AuditedAccess & { id: string 
     <>
       <span title={id}>{name}</span>
       <small class="block">
-        {granted?.filter(Boolean).join(" · ") ?? translate(t.tokenRoles, detail, localize(detail))}
+        {granted?.filter(Boolean).join(" · ") ?? translate(t.tokenRoles, detail, translateMessage(detail))}
       </small>
     </>
   );
@@ -134,7 +150,11 @@ function Target({ row }: { row: AuditRow }) {
       {more}
       {files.length === 0 && (isChange ? <a href={at.change(env, id)}>{row.target}</a> : row.target)}
       <small class="block">
-        {row.rollout ? row.detail : row.action.startsWith("tune.") ? trimSentence(row.detail) : localize(row.detail)}
+        {row.rollout
+          ? row.detail
+          : row.action.startsWith("tune.")
+            ? trimSentence(row.detail)
+            : translateMessage(row.detail)}
       </small>
       {row.rollout && <RolloutSteps steps={row.rollout.steps} />}
     </>
@@ -178,7 +198,14 @@ function RolloutSteps({ steps }: { steps: AuditRecord[] }) {
   const describe = (step: AuditRecord) => {
     const event = toRolloutEvent(step);
     return translate(
-      { ...t.phases, START: t.rolloutStarted, PAUSE: t.paused, RESUME: t.resume },
+      {
+        ...t.phases,
+        ROLLING_BACK: t.phases.ABORTING,
+        ROLLED_BACK: t.stoppedOrUndone,
+        START: t.rolloutStarted,
+        PAUSE: t.paused,
+        RESUME: t.resume,
+      },
       event.toUpperCase().replace("-", "_"),
       event,
     );
@@ -193,7 +220,7 @@ function RolloutSteps({ steps }: { steps: AuditRecord[] }) {
       {distinct.map((step) => (
         <div>
           <Time at={step.time} /> {describe(step)} · {step.who}{" "}
-          {!["file.rollout", "rollout.start"].includes(step.action) && localize(step.detail)}
+          {!["file.rollout", "rollout.start"].includes(step.action) && translateMessage(step.detail)}
         </div>
       ))}
     </details>

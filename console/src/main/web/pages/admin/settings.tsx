@@ -12,9 +12,10 @@ import type { FormValues } from "../../ui/form";
 import { Page } from "../../ui/page";
 import { Shown } from "../../ui/shown";
 import { Table } from "../../ui/table";
-import { fully, parseLocalTime, zoneName } from "../../ui/time";
+import { fully, parseLocalTime, useNow, zoneName } from "../../ui/time";
 import { localize } from "../../i18n/server";
 import { t } from "../../i18n/words";
+import { Pill } from "../../ui/status";
 
 type Freeze = EnvironmentSettings["freezes"][number];
 type Guard = NonNullable<EnvironmentSettings["guards"]>[number];
@@ -28,7 +29,7 @@ const COUNT = { type: "number", min: 0, required: true };
 export function SettingsPage({ env }: { env: string }) {
   const path = api`envs/${env}/settings`;
   const settings = useLive<EnvironmentSettings>(path, {}, 60);
-  const blocked = checkPermission({ environment: env, application: "*", file: "*" }, "admin");
+  const blocked = checkPermission({ environment: env }, "admin");
   const changeFreezes = (change: (freezes: Freeze[]) => Freeze[]) =>
     updateSettings<EnvironmentSettings>(path, (current) => ({ ...current, freezes: change(current.freezes) }));
   const add = (freeze: Freeze) => changeFreezes((freezes) => [...freezes, freeze]);
@@ -75,6 +76,7 @@ export function SettingsPage({ env }: { env: string }) {
                 empty={t.noFreezes}
                 columns={[
                   { title: t.reason, kind: "text", cell: ({ reason }) => reason },
+                  { title: t.status, cell: (freeze) => <FreezeStatus {...freeze} /> },
                   { title: t.startTime, cell: ({ from }) => fully(new Date(from)) },
                   { title: t.endTime, cell: ({ to }) => fully(new Date(to)) },
                   {
@@ -257,6 +259,12 @@ function parseRule(rule: string): [string, number] {
   const [, application, count] = /^(\S+?)\s*=\s*(\d+)$/.exec(rule) ?? [];
   if (!application) throw invalidInput(t.applicationApprovalsHelp);
   return [application, Number(count)];
+}
+
+function FreezeStatus({ from, to }: Freeze) {
+  const now = useNow(30_000);
+  if (now < Date.parse(from)) return <Pill tone="idle" label={t.scheduled} />;
+  return now < Date.parse(to) ? <Pill tone="warning" label={t.inForce} /> : <Pill tone="idle" label={t.ended} />;
 }
 
 function FreezeDialog({ add }: { add: (freeze: Freeze) => Promise<unknown> }) {

@@ -19,6 +19,7 @@ import {
   RoleSelect,
   toAccessRequest,
   type Access,
+  listAccessWords,
 } from "./access-fields";
 import { BLANK_GRANT, GrantFields } from "./grants";
 
@@ -60,7 +61,9 @@ export function Tokens({ delegated }: { delegated?: boolean }) {
         {({ tokens }) => (
           <Table
             dense
-            rows={tokens.filter(({ name }) => matchesFilter(filter, name)).sort((a, b) => a.name.localeCompare(b.name))}
+            rows={tokens
+              .filter((token) => matchesFilter(filter, token.name, token.id, token.issuer, ...listAccessWords(token)))
+              .sort((a, b) => a.name.localeCompare(b.name))}
             rowKey={({ id }) => id}
             empty={filter ? t.noHits(filter) : t.noDelegatedTokens}
             columns={[

@@ -17,6 +17,7 @@ import {
   RoleSelect,
   toAccessRequest,
   type Access,
+  listAccessWords,
 } from "./access-fields";
 import { showOnce } from "./tokens";
 import { RemovedUserDialog } from "./removed-user";
@@ -45,7 +46,7 @@ export function Users() {
         {({ users }) => (
           <Table
             dense
-            rows={users.filter(({ name }) => matchesFilter(filter, name))}
+            rows={users.filter((user) => matchesFilter(filter, user.name, ...listAccessWords(user)))}
             rowKey={({ name, source }) => `${source} ${name}`}
             empty={users.length === 0 ? t.noUsers : t.noHits(filter)}
             columns={[

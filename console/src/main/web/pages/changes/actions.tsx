@@ -6,7 +6,6 @@ import { mutate } from "../../api/live";
 import { checkApprovals } from "../../api/refusals";
 import { checkPermission, currentUser } from "../../api/rights";
 import type { Change, ChangeDetails, Coordinate } from "../../api/types";
-import { FreezeNotice } from "../../components/environment";
 import { at, go } from "../../components/here";
 import { openDrafts, type Draft } from "../../components/drafts";
 import { PlanFields, TimeFields, toPlan, type Plan } from "../../release/plan";
@@ -14,13 +13,14 @@ import { releaseLabel } from "../../release/release-dialog";
 import { releaseChange, releaseInEmergency } from "../../release/submit";
 import { isSameContent } from "../../text/content";
 import { Button } from "../../ui/button";
-import { FormDialog, confirmAction, openDialog, watchDialog } from "../../ui/dialog";
+import { confirmAction, openDialog, watchDialog } from "../../ui/dialog";
 import { showFailure } from "../../ui/dialog-state";
 import { t } from "../../i18n/words";
 import { editedContent } from "./edits";
 import { PlanSummary } from "../../release/plan-summary";
 import { countApprovals, useEnvironment } from "../../api/estate";
 import { UndoDialog } from "../../release/undo-dialog";
+import { GatedDialog } from "../../release/gated-dialog";
 
 interface Props {
   env: string;
@@ -184,26 +184,33 @@ function ReleaseAsApprovedDialog({ env, change }: { env: string; change: ChangeD
   const [plan, setPlan] = useState(() => toPlan(change));
   const submit = () => releaseAndShow(env, change.id, plan);
   return (
-    <FormDialog large title={t.releaseTo(env)} action={releaseLabel(env, plan)} onSubmit={submit}>
-      <FreezeNotice env={env} />
+    <GatedDialog
+      env={env}
+      exempt={plan.due !== undefined}
+      large
+      title={t.releaseTo(env)}
+      action={releaseLabel(env, plan)}
+      onSubmit={submit}
+    >
       <p>{t.releaseApproved}</p>
       <PlanSummary rollout={change.rollout ?? {}} />
       {!change.releaseAt && <TimeFields plan={plan} onChange={setPlan} />}
-    </FormDialog>
+    </GatedDialog>
   );
 }
 
 function ReleaseChangeDialog({ env, change, files }: { env: string; change: ChangeDetails; files: Coordinate[] }) {
   const [plan, setPlan] = useState(() => toPlan(change));
   return (
-    <FormDialog
+    <GatedDialog
+      env={env}
+      exempt={plan.due !== undefined}
       large
       title={t.releaseTo(env)}
       action={releaseLabel(env, plan)}
       onSubmit={() => releaseAndShow(env, change.id, plan)}
     >
-      <FreezeNotice env={env} />
       <PlanFields files={files} plan={plan} onChange={setPlan} />
-    </FormDialog>
+    </GatedDialog>
   );
 }

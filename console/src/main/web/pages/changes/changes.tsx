@@ -30,7 +30,7 @@ export function wasRolledBack({ failure }: Pick<Change, "failure">): boolean {
 
 export function changeStatus({ state, due, failure, outdated, undoneBy }: Change): Status {
   if (undoneBy) return { tone: "reverted", label: t.undone };
-  if (wasRolledBack({ failure })) return { tone: "reverted", label: t.writeOutcomes["rolled-back"] };
+  if (wasRolledBack({ failure })) return { tone: "reverted", label: t.stoppedOrUndone };
   if (outdated) return { tone: "warning", label: t.outdated };
   if (failure === "refused") return { tone: "failed", label: t.writeOutcomes.refused };
   if (failure) return { tone: "failed", label: t.notReleased };

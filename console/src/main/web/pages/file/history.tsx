@@ -33,7 +33,14 @@ export function FileHistory({ file, query }: { file: Coordinate; query: URLSearc
   const to = Number(query.get("to"));
   return (
     <>
-      {to > 0 && <Comparison file={file} from={Number(query.get("from"))} to={to} releases={releases} />}
+      {to > 0 && (
+        <Comparison
+          file={file}
+          from={Number(query.get("from"))}
+          to={to}
+          releases={[history.value?.current ?? 0, ...releases.map(({ release }) => release)]}
+        />
+      )}
       <Card>
         <Shown of={history}>
           {({ current, before: older }) => (
@@ -85,9 +92,9 @@ export function FileHistory({ file, query }: { file: Coordinate; query: URLSearc
   );
 }
 
-function OutcomePill({ outcome = "released", result }: ListedRelease) {
+function OutcomePill({ outcome = "released", result, stopped }: ListedRelease) {
   if (outcome === "released") return null;
-  if (result) return <WriteOutcomePill outcome={result} />;
+  if (result) return <WriteOutcomePill outcome={result} stopped={stopped} />;
   return <Pill tone={outcome === "aborted" ? "failed" : "active"} label={t.outcomes[outcome]} />;
 }
 
@@ -112,7 +119,7 @@ function ReleaseActions({ file, row, current }: { file: Coordinate; row: ListedR
     <>
       {row.release !== current && wasCurrent(row) && (
         <Button
-          label={current ? t.rollBack : t.restore}
+          label={t.restore}
           blocked={checkPermission(file, "rollback")}
           onClick={() => openDialog(<RollbackDialog file={file} from={current} to={row.release} />)}
         />
@@ -126,9 +133,9 @@ function ReleaseActions({ file, row, current }: { file: Coordinate; row: ListedR
   );
 }
 
-function Comparison({ file, from, to, releases }: Move & { releases: ListedRelease[] }) {
+function Comparison({ file, from, to, releases }: Move & { releases: number[] }) {
   const options = Object.fromEntries(
-    [from, to, ...releases.map(({ release }) => release)].filter(Boolean).map((release) => [release, `r${release}`]),
+    [from, to, ...releases].filter(Boolean).map((release) => [release, `r${release}`]),
   );
   return (
     <Card

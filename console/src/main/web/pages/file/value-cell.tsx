@@ -58,8 +58,8 @@ export function ValueCell({ file, row, chosen, locked, forbidden, onTyping, hold
           <small>{t.emptyValue}</small>
         )}
       </button>
-      {row.secret && !row.unset && !row.change && !row.profile && !row.shadowed && (
-        <RevealButton file={file} name={row.key} />
+      {row.secret && !row.unset && !row.change && !row.shadowed && (
+        <RevealButton file={file} name={row.key} profile={row.profile} />
       )}
     </>
   );
@@ -122,10 +122,10 @@ function ValueInput({ row, onTyping, save, close }: Pick<Props, "row" | "onTypin
   );
 }
 
-function RevealButton({ file, name }: { file: Coordinate; name: string }) {
+function RevealButton({ file, name, profile }: { file: Coordinate; name: string; profile?: string }) {
   const reveal = async () => {
     const bytes = await read<Uint8Array>(filePath(file), {
-      query: { cluster: file.cluster, secrets: "reveal", key: name },
+      query: { cluster: file.cluster, secrets: "reveal", key: name, profile },
       raw: true,
     });
     openDialog(

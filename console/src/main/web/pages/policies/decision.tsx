@@ -27,7 +27,7 @@ export function DecisionPage({ id, number, query }: { id: PolicyName; number: nu
   const policy = useLive<Policy>(policyPath(id), {}, 60).value;
   const revert = ({ from, to }: Decision) =>
     confirmAction({
-      action: t.revert,
+      action: t.rollBack,
       asksReason: true,
       effect: t.blocksValue(from, to),
       run: (message) => mutate("POST", `${path}/revert`, { query: { message } }),
@@ -43,7 +43,7 @@ export function DecisionPage({ id, number, query }: { id: PolicyName; number: nu
         decision?.release && (
           <Button
             kind="danger"
-            label={t.revert}
+            label={t.rollBack}
             blocked={checkPermission(id, "rollback") ?? checkRevert(decision, policy)}
             onClick={() => revert(decision)}
           />

@@ -28,19 +28,30 @@ const PRESETS = {
   "debug-logging": { key: "logging.level.root", setting: "errorsPerMinute", initial: 10, range: undefined },
 } as const;
 
+/** What the user had entered before the review. */
+interface Entered {
+  app: string;
+  preset: keyof typeof PRESETS;
+  mode: Policy["mode"];
+  target: string;
+  values: FormValues;
+}
+
 /** Writes a policy file from a preset, and shows it for review. */
-export function NewPolicyDialog({ env }: { env: string }) {
+export function NewPolicyDialog({ env, entered }: { env: string; entered?: Entered }) {
   const applications = useEnvironment(env)?.applications ?? [];
-  const [app = applications[0] ?? "", setApp] = useState<string>();
-  const [preset, setPreset] = useState<keyof typeof PRESETS>("connection-pool");
-  const [mode, setMode] = useState<Policy["mode"]>("recommend");
+  const [app = applications[0] ?? "", setApp] = useState(entered?.app);
+  const [preset, setPreset] = useState(entered?.preset ?? "connection-pool");
+  const [mode, setMode] = useState(entered?.mode ?? "recommend");
   const files = (useFiles(env, app).value?.files ?? [])
     .filter(({ cluster, file }) => cluster === "default" && !file.endsWith(".policy"))
     .map(({ file }) => file);
-  const [picked, setPicked] = useState("");
+  const [picked, setPicked] = useState(entered?.target ?? "");
   const target = files.includes(picked) ? picked : (files[0] ?? "");
   const { key, setting, initial, range } = PRESETS[preset];
   const numeric = typeof initial === "number";
+  const recall = (name: string, usual: string | number) =>
+    entered?.preset === preset ? entered.values.text(name) : usual;
 
   const review = async (values: FormValues) => {
     const name = values.text("name");
@@ -60,6 +71,7 @@ export function NewPolicyDialog({ env }: { env: string }) {
         nextPage={at.policies(file.environment)}
         drafts={[{ file, base: NO_FILE, content: { text, encoding: "utf-8" } }]}
       />,
+      <NewPolicyDialog env={env} entered={{ app, preset, mode, target, values }} />,
     );
   };
   return (
@@ -70,24 +82,24 @@ export function NewPolicyDialog({ env }: { env: string }) {
         <Select label={t.file} options={files} value={target} onChange={setPicked} />
       </div>
       <Fragment key={preset}>
-        <Field name="key" required class="code" label={t.key} initial={key} />
+        <Field name="key" required class="code" label={t.key} initial={recall("key", key)} />
         <div class="fields">
           <Field
             name="setting"
             required
             type={numeric ? "number" : "text"}
-            initial={initial}
+            initial={recall("setting", initial)}
             label={t.presetSettings[setting]}
           />
           {range && (
             <>
-              <Field name="min" required type="number" label={t.minimum} initial={range[0]} />
-              <Field name="max" required type="number" label={t.maximum} initial={range[1]} />
+              <Field name="min" required type="number" label={t.minimum} initial={recall("min", range[0])} />
+              <Field name="max" required type="number" label={t.maximum} initial={recall("max", range[1])} />
             </>
           )}
         </div>
         <div class="fields">
-          <Field name="name" {...nameRules()} label={t.name} initial={preset} />
+          <Field name="name" {...nameRules()} label={t.name} initial={recall("name", preset)} />
           <Select label={t.mode} options={t.modes} value={mode} onChange={setMode} />
         </div>
       </Fragment>

@@ -1,6 +1,6 @@
 import { api } from "../../api/http";
 import { mutate, useLive, useRetained } from "../../api/live";
-import { checkProposal } from "../../api/refusals";
+import { checkProposal, checkResume, describeHold } from "../../api/refusals";
 import { checkPermission } from "../../api/rights";
 import type { Decision, Policy, PolicyDescription, PolicyMeasurements } from "../../api/types";
 import { at, setQuery, type PolicyName } from "../../components/here";
@@ -28,6 +28,7 @@ import {
 import { Repeats } from "../timeline/repeats";
 import { ModeMenu } from "./mode-menu";
 import { decisionStatus, policyPath, policyStatus, trimSentence } from "./status";
+import { useFreezeRefusal } from "../../components/environment";
 
 const PIN_SECONDS = 3_600;
 
@@ -35,7 +36,7 @@ const PIN_SECONDS = 3_600;
 export function PolicyPage({ id, query }: { id: PolicyName; query: URLSearchParams }) {
   const live = useLive<Policy>(policyPath(id));
   const policy = live.value;
-  const obstacle = policy && (policy.problem || policy.tripped || policy.off || policy.pinned);
+  const obstacle = policy && (localize(policy.problem || policy.tripped) || describeHold(policy));
   const crumbs = [
     { name: t.tuning, to: at.policies(id.environment) },
     { name: id.application, to: at.application(id.environment, id.application) },
@@ -48,7 +49,7 @@ export function PolicyPage({ id, query }: { id: PolicyName; query: URLSearchPara
       status={policy && <Pill {...policyStatus(policy)} />}
       actions={policy && <PolicyActions policy={policy} />}
     >
-      {obstacle && <Notice tone="warning">{localize(obstacle)}</Notice>}
+      {obstacle && <Notice tone="warning">{obstacle}</Notice>}
       <Shown of={live}>{(now) => <PolicyCharts policy={now} minutes={query.get("minutes") ?? "60"} />}</Shown>
       <Decisions id={id} all={query.get("all") !== "false"} />
     </Page>
@@ -63,6 +64,7 @@ function PolicyActions({ policy }: { policy: Policy }) {
   const stopped = policy.off || policy.tripped;
   const blocked = checkPermission(policy, "release");
   const cannotApprove = checkPermission(policy, "approve");
+  const frozen = useFreezeRefusal(environment);
   return (
     <>
       <ModeMenu policy={policy} />
@@ -75,7 +77,7 @@ function PolicyActions({ policy }: { policy: Policy }) {
       />
       <Button
         label={stopped ? t.resume : t.pause}
-        blocked={blocked}
+        blocked={blocked ?? checkResume(policy)}
         onClick={() => send(stopped ? "resume" : "pause")}
       />
       <Button label={t.editPolicy} href={at.file({ ...policy, file: policy.policyFile }, { view: "text" })} />
@@ -97,7 +99,7 @@ function PolicyActions({ policy }: { policy: Policy }) {
           <Button
             kind="primary"
             label={t.approve}
-            blocked={cannotApprove ?? checkProposal(policy)}
+            blocked={cannotApprove ?? checkProposal(policy) ?? frozen}
             onClick={() => send(`decisions/${waiting.decision}/approve`)}
           />
         </>

@@ -21,7 +21,7 @@ export function policyPath({ environment, application, policy }: PolicyName): st
 }
 
 export function policyStatus({ waiting, problem, tripped, off, pinned, goalLost, mode }: Policy): Status {
-  if (waiting) return { tone: "warning", label: t.proposes(waiting.from, waiting.to) };
+  if (waiting && !off && !pinned) return { tone: "warning", label: t.proposes(waiting.from, waiting.to) };
   if (problem || tripped) return { tone: "failed", label: t.stopped };
   if (off || pinned) return { tone: "warning", label: off ? t.paused : t.pinned };
   if (goalLost) return { tone: "failed", label: t.goalMissed };

@@ -35,11 +35,7 @@ export function Fleet({ instances, notAsked, phase }: Props) {
   return (
     <Card
       title={t.instances}
-      extra={
-        <small>
-          {groups.map(({ state, members }) => `${names[state]} ${members.length.toLocaleString("en")}`).join(" · ")}
-        </small>
-      }
+      extra={<small>{groups.map(({ state, members }) => t.inState(members.length, names[state])).join(" · ")}</small>}
       actions={
         instances.length > 0 && (
           <Button label={asTable ? t.showTiles : t.showTable} onClick={() => setAsTable(!asTable)} />

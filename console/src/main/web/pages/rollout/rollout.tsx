@@ -28,6 +28,7 @@ import { useInstances } from "./instances";
 import { isProtectedWrite, Stages } from "../../ui/stages";
 import type { HistoryPage } from "../../api/generated";
 import { Time } from "../../ui/time";
+import { RepeatButton } from "../../release/repeat";
 
 export function RolloutsPage({ env }: { env: string }) {
   const list = useLive<{ rollouts: Rollout[] }>(api`envs/${env}/rollouts`);
@@ -86,7 +87,7 @@ export function RolloutPage({ env, number }: { env: string; number: number }) {
             <div class="columns">
               <div class="stack">{!now.restart?.pendingOnly && <MoveCards moves={listMoves(now)} />}</div>
               <div class="stack">
-                {/* A write that was rolled back at once has stored no instances. */}
+                {/* A write that was undone at once has stored no instances. */}
                 {(now.strategy !== "checked" || now.targets > 0) && (
                   <Shown of={fleet}>
                     {({ notAsked }) => <Fleet instances={instances} notAsked={notAsked.length} phase={now.phase} />}
@@ -143,19 +144,23 @@ function RolloutActions({ rollout, path }: { rollout: Rollout; path: string }) {
         await Promise.all(
           edits.map(async ({ file, from, to }) => ({
             file,
+            note: rollout.message,
             base: await readVersion(file, from),
             content: await readVersion(file, to),
           })),
         ),
       );
     return (
-      <Button
-        kind="primary"
-        label={t.editAndRetry}
-        disabled={edits.length === 0}
-        blocked={checkPermission(files, "edit")}
-        onClick={retry}
-      />
+      <>
+        {rollout.stop?.repeatCommand && <RepeatButton env={environment} target={{ rollout: rollout.number }} />}
+        <Button
+          kind="primary"
+          label={t.editAndRetry}
+          disabled={edits.length === 0}
+          blocked={checkPermission(files, "edit")}
+          onClick={retry}
+        />
+      </>
     );
   }
   if (phase === "ABORTING" || phase === "ROLLING_BACK") return null;
@@ -197,7 +202,10 @@ function OutcomeNotices({ rollout, instances }: { rollout: Rollout; instances: R
       {(failed || reason) && (
         <Notice tone={failed ? "failed" : status.tone}>
           <strong>
-            {phase === "ABORTED" && !rollout.restart?.pendingOnly && rollout.stop?.cause !== "cancel"
+            {phase === "ABORTED" &&
+            !rollout.stopped &&
+            !rollout.restart?.pendingOnly &&
+            rollout.stop?.cause !== "cancel"
               ? t.abortedSafely
               : status.label}
           </strong>

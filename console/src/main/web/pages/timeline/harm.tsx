@@ -15,6 +15,7 @@ import { Table } from "../../ui/table";
 import { Ago, Time, clock } from "../../ui/time";
 import { localize } from "../../i18n/server";
 import { t, translate } from "../../i18n/words";
+import { RepeatButton } from "../../release/repeat";
 
 const CARDS_MAX = 3;
 
@@ -52,17 +53,7 @@ export function HarmCard({ env, finding }: { env: string; finding: HarmListEntry
         {state === "not-recovered" && !writes.some(({ cleared }) => cleared) && (
           <small class="block">{t.notRecoveredHelp}</small>
         )}
-        {all.map(
-          ({ revision, repeat, cleared }) =>
-            (repeat || cleared) && (
-              <small class="block">
-                {cleared && `${t.notTheCause(revision)} `}
-                {repeat &&
-                  (cleared ? t.bringBack : repeat.endsWith("--intended") ? t.repeatIfIntended : t.testAgain)}{" "}
-                {repeat && <code>{repeat}</code>}
-              </small>
-            ),
-        )}
+        {all.map(({ revision, cleared }) => cleared && <small class="block">{t.notTheCause(revision)}</small>)}
       </p>
       {chart && <Chart {...chart} />}
       <Table
@@ -98,9 +89,21 @@ export function HarmCard({ env, finding }: { env: string; finding: HarmListEntry
   );
 }
 
-function UndoAction({ env, write: { revision, undoable, undo, undoneBy } }: { env: string; write: HarmListSuspect }) {
-  if (undoneBy) return <Pill tone="reverted" label={t.undoneBy(undoneBy)} />;
-  if (!undoable) return undo ? <code>{undo}</code> : null;
+function UndoAction({
+  env,
+  write: { revision, undoable, undo, undoneBy, repeat },
+}: {
+  env: string;
+  write: HarmListSuspect;
+}) {
+  if (undoneBy)
+    return (
+      <>
+        <Pill tone="reverted" label={t.undoneBy(undoneBy)} />
+        {repeat && <RepeatButton env={env} target={{ write: revision }} />}
+      </>
+    );
+  if (!undoable) return undo ? <small>{localize(undo)}</small> : null;
   // The write may be of a shared file of another application. The dialog checks the permission for its files.
   return (
     <Button

@@ -96,8 +96,8 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.turnTo(FILE);
         browser.assertBlocked("Add key", "“edit”");
         browser.click("History");
-        browser.click("Roll back");
-        browser.confirm("Roll back to r1");
+        browser.click("Restore");
+        browser.confirm("Restore r1");
         awaitContent(FILE, "greeting: hello\n");
         rollBackTwoFiles();
         browser.turnTo(FILE + "?tab=settings");
@@ -128,8 +128,8 @@ class ConsoleAdministrationIT extends ConsoleFixture {
                            {"application": "pair", "file": "b.yaml", "text": "v: 2"}]}""").path("number");
         browser.turnTo(rollout);
         browser.sees("Released");
-        browser.click("Roll back");
-        browser.confirm("Roll back");
+        browser.click("Undo");
+        browser.confirm("Undo");
         for (String file : List.of("a.yaml", "b.yaml")) awaitContent("envs/dev/apps/pair/files/" + file, "v: 1\n");
     }
 
@@ -149,6 +149,25 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.prefer("zh", "light");
         browser.open("audit?target=audited/vault");
         browser.sees("a.properties r1 内容");
+    }
+
+    @Test
+    void auditSearch_findsWhatItShows_andSettingsSayWhatChanged() throws Exception {
+        server.put("shown", "shop", "a.yaml", "v: 1\n");
+        server.put("shown", "shop", "a.yaml", "v: 2\n");
+        api("PUT", "envs/shown/settings", "{\"keepDays\": 30}");
+        browser.open("audit?target=shown");
+        browser.sees("keepDays=30 (before: 0)");
+
+        browser.fill("Action", "Edit environment settings");
+        browser.press("Enter");
+        browser.holds("!document.body.innerText.includes('a.yaml') && document.body.innerText.includes('keepDays')");
+
+        browser.open("audit");
+        browser.fill("Target", "shown / shop / a.yaml r2");
+        browser.press("Enter");
+        browser.holds("document.querySelectorAll('tbody tr').length === 1");
+        browser.sees("shown / shop / a.yaml r2");
     }
 
     @Test
@@ -238,6 +257,17 @@ class ConsoleAdministrationIT extends ConsoleFixture {
     }
 
     @Test
+    void fileInAFolder_showsItsInstances_andTheHistoryOfAKey() throws Exception {
+        api("PUT", "envs/nested/apps/shop/files/sub~rules.json?message=First+rules", "{\"limit\": 1}");
+        try (Config _ = server.config("nested-1", "nested", "shop")) {
+            browser.open("envs/nested/apps/shop/files/sub~rules.json?tab=instances");
+            browser.sees("nested-1");
+            browser.turnTo("envs/nested/apps/shop/timeline?file=sub%2Frules.json&key=limit");
+            browser.sees("First rules");
+        }
+    }
+
+    @Test
     void search_hasFurtherPages() throws Exception {
         server.put("paged", "shop", "a.txt", "needle\n".repeat(200) + "the last needle\n");
         browser.open("search?q=needle");
@@ -270,17 +300,18 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.page().locator("[type=file]").setInputFiles(new FilePayload[] {
             keystore,
             toLatin1File("a.yaml", "a: 1"),
+            toLatin1File("my notes.txt", "a"),
             toLatin1File("latin.properties", "a=é"),
             toLatin1File("ref.properties", "a=${shop/absent.yaml#a}")
         });
         browser.click("k.jks");
         browser.click("Review");
         browser.sees("Binary content, 6 bytes");
-        assertThat(browser.text()).contains("Not copied: shop / latin.properties: ", "shop / ref.properties: ");
+        assertThat(browser.text()).contains("Not copied: ", "shop / my notes.txt: ", "shop / latin.properties: ", "shop / ref.properties: ");
         browser.confirm("Release to mixed");
         browser.sees("Released.");
 
-        browser.sees("Roll back");
+        browser.sees("Undo");
         assertThat(browser.text()).doesNotContain("Delete file");
         assertThat(api("GET", "envs/mixed/apps/shop/files", "").findValuesAsText("file"))
                 .containsExactlyInAnyOrder("a.yaml", "k.jks");
@@ -356,7 +387,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         api(createPublisher("colleague"), "POST", file + "/rollback?to=1", "");
         api("PUT", "envs/guarded/settings", "{\"approvals\": 1}");
         browser.open(file + "?tab=releases");
-        browser.click("Roll back");
+        browser.click("Restore");
         browser.sees("undoes somebody else's undo or emergency release");
         browser.confirm("Request approval");
 
@@ -380,11 +411,11 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         logIn(createEmergencyToken("second-responder"));
         browser.turnTo(change);
         browser.sees("Not required");
-        browser.click("Roll back");
+        browser.click("Undo");
         browser.sees("needs an approval or an emergency release");
         browser.click("Emergency release");
         browser.fill("Reason", "The fix made it worse");
-        browser.confirm("Roll back");
+        browser.confirm("Undo");
 
         for (String file : List.of("a.yaml", "b.yaml")) awaitContent("envs/urgent/apps/shop/files/" + file, "v: 1\n");
     }
@@ -434,6 +465,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.fill("Until", "2099-01-01T00:00");
         browser.fill("Reason", "<b>sale</b>");
         browser.confirm("Save");
+        browser.sees("In force");
         browser.click("Applications");
 
         browser.sees("Releases are frozen until 2099-01-01 00:00:00 +00:00. <b>sale</b>");
@@ -442,6 +474,30 @@ class ConsoleAdministrationIT extends ConsoleFixture {
                 .contains("FAILED_PRECONDITION");
         assertThat(api("GET", "envs/frozen/settings", "").path("keepDays").asInt())
                 .isEqualTo(30);
+
+        String change = "envs/frozen/changes/" + api("POST", "envs/frozen/changes", """
+                {"message": "later", "edits": [{"application": "shop", "file": "a.yaml", "base": 1, "text": "a: 2"}]}""").path("id").asText();
+        api("POST", change + "/submit", "");
+        browser.turnTo(change);
+        browser.click("Release…");
+        browser.assertBlocked("Release to frozen", "Releases are frozen");
+        browser.click("Schedule for later");
+        browser.holds("document.querySelector('dialog [type=submit]:enabled') !== null");
+    }
+
+    @Test
+    void lostPermission_isNotShownAsADeletion() throws Exception {
+        server.put("lost", "shop", "a.yaml", "v: visible\n");
+        String grants = """
+                "grants": [{"environment": "lost", "application": "shop", "file": "%s", "verbs": ["read"]}]""";
+        JsonNode token = api("POST", "tokens", "{\"name\": \"narrowed\", \"role\": \"scoped\", " + grants.formatted("*") + "}");
+        logIn(token.path("token").asText());
+        browser.turnTo("envs/lost/apps/shop/files/a.yaml");
+        browser.sees("visible");
+        api("PUT", "tokens/" + token.path("id").asText(), "{" + grants.formatted("b.yaml") + "}");
+
+        browser.sees("Requires the “read” permission.");
+        assertThat(browser.text()).doesNotContain("deleted");
     }
 
     @Test

@@ -127,8 +127,11 @@ class ConsoleBakeIT {
                         rest.json("GET", "/api/v1/" + rollout, "").path("ended").asBoolean());
         browser.sees("stopped on the canary");
         browser.holds("document.querySelector('.chart canvas') !== null");
-        assertThat(browser.text()).doesNotContain("Stage 2");
+        assertThat(browser.text()).doesNotContain("Stage 2", "attune repeat", "Undone");
         ManualPicturesIT.take(browser, "canary-test");
+        browser.click("Repeat write");
+        browser.confirm("Repeat write");
+        browser.sees("Ready to release");
     }
 
     /** Each form keeps the settings of the other, and the automatic undo and the protection can be turned off again. */

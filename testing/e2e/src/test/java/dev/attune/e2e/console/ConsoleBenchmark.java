@@ -192,7 +192,7 @@ class ConsoleBenchmark extends ConsoleFixture {
             browser.releaseAtomically();
             await().pollInSameThread()
                     .atMost(Duration.ofMinutes(2))
-                    .until(() -> browser.text().contains("Applied 10,000"));
+                    .until(() -> browser.text().contains("10,000 applied"));
 
             browser.run(REFRESH);
             for (var each : browser.run("drawn")) note("drawing the grid, ms", each.asDouble());

@@ -231,6 +231,21 @@ class ConsoleEditingIT extends ConsoleFixture {
     }
 
     @Test
+    void secretOfAProfile_isRevealed() {
+        server.put("prod", "profiled", "a.yaml", """
+                password: "{secret}for-all"
+                ---
+                spring.config.activate.on-profile: eu
+                password: "{secret}for-europe"
+                """);
+        browser.open("envs/prod/apps/profiled/files/a.yaml");
+        browser.holds("document.body.innerText.split('Reveal').length === 3");
+        browser.page().getByText("Reveal").last().click();
+
+        browser.sees("for-europe");
+    }
+
+    @Test
     void unmarkedSecretsInTheEditor_areNeitherShownNorStored() throws Exception {
         String path = openNewFile("typed", "pin={secret}first-pin\nsize=1\n");
         setValue("size", "2");
@@ -262,7 +277,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.click("New rule");
         browser.fill("Percent", "100");
         browser.fill("IP addresses", "10.1.0.0/16");
-        browser.confirm("Start canary");
+        browser.confirm("Create rule");
 
         assertThat(api("GET", "envs/prod/apps/canary/effective?instance=i&ip=10.1.0.7", "")
                         .findValuesAsText("value"))
@@ -273,7 +288,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.click("Content");
         browser.sees("Some instances get other content through a canary rule");
         browser.click("History");
-        browser.sees("r2 Canary only");
+        browser.sees("r2 Canary rule only");
         browser.click("Canary rules");
         browser.click("Edit values");
         browser.sees("1 2 Not released");
@@ -443,7 +458,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.fill("Reason", "outage");
         browser.confirm("Emergency release");
 
-        browser.sees("Roll back");
+        browser.sees("Undo");
         assertThat(api("GET", "envs/night/apps/shop/files/a.properties/gray", "")
                         .path("rules"))
                 .hasSize(1);
@@ -466,6 +481,9 @@ class ConsoleEditingIT extends ConsoleFixture {
 
         browser.holds("!document.body.innerText.includes('Earlier releases')");
         assertThat(api("GET", path + "/exposed", "").path("releases")).isEmpty();
+        browser.click("History");
+        browser.click("Diff");
+        browser.sees("was purged or removed by retention");
     }
 
     @Test
@@ -673,6 +691,9 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.open("envs/tuned/policies");
         browser.click("New policy");
         browser.fill("Maximum", "24");
+        browser.click("Review");
+        browser.sees("Review changes in tuned");
+        browser.click("Cancel");
         browser.click("Review");
         browser.confirm("Release to tuned");
 

@@ -3,6 +3,7 @@ package dev.attune.e2e.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import dev.attune.client.config.Config;
@@ -153,9 +154,9 @@ class ConsoleIT extends ConsoleFixture {
         String rollout = rollOut("immediate", "20");
         awaitOutcome(rollout, "Released");
         browser.click(rollout);
-        browser.click("Roll back");
+        browser.click("Undo");
         browser.sees("pool.size 20 12");
-        browser.confirm("Roll back");
+        browser.confirm("Undo");
 
         browser.sees("Released");
         assertThat(browser.clicks()).isLessThanOrEqualTo(3);
@@ -164,26 +165,26 @@ class ConsoleIT extends ConsoleFixture {
     }
 
     @Test
-    void aRunningRollout_isAborted() throws Exception {
+    void aRunningRollout_isStopped() throws Exception {
         rollOut("progressive", "21");
         browser.click("1 rollout running");
-        browser.click("Abort");
-        browser.confirm("Abort");
+        browser.click("Stop");
+        browser.confirm("Stop");
 
-        browser.sees("Rolled back");
+        browser.sees("Stopped");
         assertThat(browser.clicks()).isLessThanOrEqualTo(3);
         assertThat(instances).allMatch(each -> size(each).equals("12"));
     }
 
     @Test
-    void theKeyboardAlone_abortsARollout() throws Exception {
+    void theKeyboardAlone_stopsARollout() throws Exception {
         rollOut("progressive", "24");
         browser.activateByKeyboard("1 rollout running");
-        browser.activateByKeyboard("Abort");
+        browser.activateByKeyboard("Stop");
         browser.holds("document.activeElement.name === 'reason'");
         browser.press("Enter");
 
-        browser.sees("Rolled back");
+        browser.sees("Stopped");
     }
 
     /** A browser opens at most six connections to one server, so the tabs must share their event stream. */
@@ -209,7 +210,7 @@ class ConsoleIT extends ConsoleFixture {
 
     @Test
     void whoRefused_saysWhy() throws Exception {
-        String rollout = rollOut("atomic", "31");
+        String rollout = rollOut("atomic", "31", "Larger pool");
         awaitOutcome(rollout, "Refused");
         browser.click(rollout);
 
@@ -219,11 +220,14 @@ class ConsoleIT extends ConsoleFixture {
 
         browser.click("Edit and try again");
         browser.sees("12 31 Not released");
+        browser.click("Review and release");
+        browser.holds("document.querySelector('[name=note]').value === 'Larger pool'");
+        browser.click("Cancel");
         browser.click("History");
         browser.sees("Refused");
         assertThat(browser.page().locator("tbody tr").first().innerText())
                 .contains("Refused")
-                .doesNotContain("Roll back");
+                .doesNotContain("Restore");
     }
 
     @Test
@@ -232,7 +236,7 @@ class ConsoleIT extends ConsoleFixture {
         browser.turnTo("envs/prod/apps/orders/files/application.yaml");
         browser.sees("Your write is in progress");
         browser.click("Open");
-        browser.sees("Applied 1");
+        browser.sees("1 applied");
         browser.page().locator("main").getByText("Pause").click();
         browser.sees("1 rollout paused");
         browser.click("Resume");
@@ -240,7 +244,7 @@ class ConsoleIT extends ConsoleFixture {
         browser.click("Advance");
         browser.confirm("Advance");
 
-        browser.sees("Applied 3");
+        browser.sees("3 applied");
         assertThat(instances).allMatch(each -> size(each).equals("23"));
     }
 
@@ -279,6 +283,40 @@ class ConsoleIT extends ConsoleFixture {
         awaitContent(
                 "envs/modes/apps/orders/files/all.policy",
                 ("# Sizes\n---\n" + POLICY.replace("recommend", "approve") + other).replace("\n", "\r\n"));
+    }
+
+    @Test
+    void policyUnderAKillSwitch_saysWhyItCannotBeResumed_alsoToAScopedToken() throws Exception {
+        server.put("held", "orders", "application.yaml", "queue.size: 256\n");
+        server.put("held", "orders", "all.policy", POLICY);
+        api("PUT", "envs/held/tune/kill-switch", "");
+        String token = api("POST", "tokens", """
+                {"name": "lead", "role": "scoped",
+                 "grants": [{"environment": "held", "application": "orders", "file": "*", "verbs": ["admin"]}]}""")
+                .path("token")
+                .asText();
+        logIn(token);
+        browser.turnTo("envs/held/apps/orders/policies/queue");
+
+        browser.assertBlocked("Resume", "All auto-tuning of held is paused by");
+        browser.click("Auto-tuning paused");
+        browser.assertBlocked("Resume", "“admin”");
+    }
+
+    @Test
+    void phone_showsTheAccountMenu_andWhyAButtonIsBlocked() {
+        server.put("an-environment-with-a-long-name", "orders", "a.yaml", "v: 1\n");
+        browser.page().setViewportSize(360, 740);
+        try {
+            browser.turnTo("envs/an-environment-with-a-long-name/apps/orders/files/a.yaml?tab=gray");
+            browser.sees("Edit the content first");
+            browser.holds("document.querySelector('.topbar > :last-child').getBoundingClientRect().right <= innerWidth");
+
+            browser.find("New rule").click(new Locator.ClickOptions().setForce(true));
+            browser.holds("document.querySelector('.toasts').innerText.includes('Edit the content first')");
+        } finally {
+            browser.page().setViewportSize(1440, 900);
+        }
     }
 
     @Test
@@ -327,7 +365,7 @@ class ConsoleIT extends ConsoleFixture {
         find(rollout.substring("prod · ".length()));
         browser.holds("document.querySelector('#hits')?.innerText.includes('%s')".formatted(rollout));
         browser.press("Enter");
-        browser.sees("Applied 3");
+        browser.sees("3 applied");
         browser.press("Control+k");
         find("audit");
         browser.holds("document.querySelector('#hits')?.innerText.includes('Audit')");
@@ -401,10 +439,10 @@ class ConsoleIT extends ConsoleFixture {
     @Test
     void whatWasRead_staysWhenNoNodeAnswers() {
         browser.open("envs/prod/apps/orders/files/application.yaml?tab=releases");
-        browser.sees("Roll back");
+        browser.sees("Restore");
         browser.cutOff(true);
         browser.sees("The server is unreachable. What you see is as of");
-        browser.sees("Roll back");
+        browser.sees("Restore");
         browser.cutOff(false);
 
         browser.holds("!document.querySelector('.trouble')");
@@ -483,9 +521,13 @@ class ConsoleIT extends ConsoleFixture {
 
     /** Brings another pool size to the instances, as somebody else does meanwhile; returns how the console names it. */
     private String rollOut(String strategy, String size) throws IOException, InterruptedException {
+        return rollOut(strategy, size, "");
+    }
+
+    private String rollOut(String strategy, String size, String note) throws IOException, InterruptedException {
         String body = """
-                {"strategy": "%s", "stages": [{"count": 1, "seconds": 600}],
-                 "files": [{"application": "orders", "file": "application.yaml", "set": {"pool.size": "%s"}}]}""".formatted(strategy, size);
+                {"message": "%s", "strategy": "%s", "stages": [{"count": 1, "seconds": 600}],
+                 "files": [{"application": "orders", "file": "application.yaml", "set": {"pool.size": "%s"}}]}""".formatted(note, strategy, size);
         return "prod · Rollout " + api("POST", "envs/prod/rollouts", body).path("number");
     }
 

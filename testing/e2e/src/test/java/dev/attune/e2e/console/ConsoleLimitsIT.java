@@ -96,7 +96,7 @@ class ConsoleLimitsIT extends ConsoleFixture {
             browser.press("Enter");
             browser.sees("Affects 1,000 instances");
             browser.releaseAtomically();
-            browser.sees("Applied 1,000");
+            browser.sees("1,000 applied");
             browser.holds("document.querySelector('.grid') !== null");
             assertThat(browser.run("document.querySelectorAll('*').length").asInt())
                     .isLessThan(INSTANCES);

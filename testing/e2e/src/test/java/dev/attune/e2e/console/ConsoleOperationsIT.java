@@ -45,10 +45,10 @@ class ConsoleOperationsIT extends ConsoleFixture {
         browser.fill("Value", "h1");
         browser.sees("selects 1 of 3 connected instances");
         assertThat(browser.barriers()).isEmpty();
-        browser.confirm("Start canary");
+        browser.confirm("Create rule");
         awaitValue(fleet.get(1), "pool", "20");
         browser.click("Content");
-        browser.sees("Canary has another value");
+        browser.sees("A canary rule has another value");
         browser.click("Canary rules");
 
         browser.click("Edit values");
@@ -77,7 +77,7 @@ class ConsoleOperationsIT extends ConsoleFixture {
                         () -> browser.fill("Percent", "50"));
         browser.sees("This rule selects");
         String preview = browser.text();
-        browser.confirm("Start canary");
+        browser.confirm("Create rule");
         for (int i = 0; i < fleet.size(); i++)
             assertThat(api("GET", "envs/share/apps/shop/effective?instance=shop-" + i, "")
                             .findValuesAsText("value"))
@@ -219,9 +219,9 @@ class ConsoleOperationsIT extends ConsoleFixture {
         {"restart": {}, "files": [{"application": "shop", "file": "a.yaml", "text": "pool: 30"}]}""");
         browser.prefer("en", "light");
         browser.open("envs/restart/rollouts/2");
-        browser.click("Roll back");
+        browser.click("Undo");
         assertThat(running).hasValue(30);
-        browser.confirm("Roll back");
+        browser.confirm("Undo");
         assertThat(running).hasValue(20);
     }
 
@@ -246,15 +246,15 @@ class ConsoleOperationsIT extends ConsoleFixture {
         for (int pool = 1; pool <= 3; pool++) server.put("gated", "shop", "a.yaml", "pool: " + pool + "\n");
         api("PUT", "envs/gated/settings", "{\"approvals\": 1}");
         browser.open(file("gated") + "?tab=releases");
-        browser.clickInRow("r1", "Roll back");
+        browser.clickInRow("r1", "Restore");
         browser.confirm("Request approval");
         awaitContent(file("gated"), "pool: 3\n");
 
         assertThat(api("GET", file("gated") + "/rollback?to=2", "").has("restriction"))
                 .isFalse();
         browser.turnTo(file("gated") + "?tab=releases");
-        browser.clickInRow("r2", "Roll back");
-        browser.confirm("Roll back to r2");
+        browser.clickInRow("r2", "Restore");
+        browser.confirm("Restore r2");
         awaitContent(file("gated"), "pool: 2\n");
     }
 
@@ -433,7 +433,7 @@ class ConsoleOperationsIT extends ConsoleFixture {
         api("POST", "envs/guarded/undo?rollout=3", "");
         browser.turnTo("envs/guarded/rollouts/3");
         browser.sees("Undone by");
-        assertThat(browser.text()).doesNotContain("Roll back");
+        assertThat(browser.find("Undo").count()).isZero();
     }
 
     private void cancelWaitingWrite(List<Config> fleet) throws Exception {

@@ -277,7 +277,7 @@ class ConsoleTwoUsersIT extends ConsoleFixture {
                 {"strategy": "progressive", "files": [{"application": "shop", "file": "a.yaml", "text": "a: 2\\n"}],
                  "stages": [{"count": 1, "seconds": 3600}, {"count": 2, "seconds": 3600}, {"count": 3, "seconds": 3600}]}""");
         browser.open(rollout);
-        browser.sees("Applied 1");
+        browser.sees("1 applied");
         browser.click("Advance");
         api("POST", rollout + "/promote", "");
         await().atMost(Duration.ofMinutes(1))

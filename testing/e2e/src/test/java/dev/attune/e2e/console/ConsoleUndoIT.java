@@ -28,7 +28,7 @@ class ConsoleUndoIT extends ConsoleFixture {
     @Test
     void rollbackToATime_warnsOfTheEmergency_withoutScrolling() throws Exception {
         prepareIncident("all");
-        browser.clickInRow("Larger pool", "Roll back to before this");
+        browser.clickInRow("Larger pool", "Undo this and later");
 
         browser.sees("checkout Emergency value");
         PlaywrightAssertions.assertThat(browser.page().getByText("This undoes an emergency release of checkout."))
@@ -38,13 +38,13 @@ class ConsoleUndoIT extends ConsoleFixture {
     @Test
     void rollbackToATime_asksAboutSecretsThatChangedWithOtherKeys() throws Exception {
         String other = prepareIncident("rotated").replace("z.yaml", "a.yaml");
-        browser.clickInRow("Larger pool", "Roll back to before this");
-        browser.assertBlocked("Roll back", "keep or restore the secrets");
+        browser.clickInRow("Larger pool", "Undo this and later");
+        browser.assertBlocked("Undo", "keep or restore the secrets");
 
         browser.click("Keep the current secrets");
         browser.holds("!document.querySelector('dialog').innerText.includes('changes a secret')");
 
-        browser.confirm("Roll back");
+        browser.confirm("Undo");
 
         assertThat(download(other)).asString(StandardCharsets.UTF_8).startsWith("v: 1\n");
         awaitContent(other + "?secrets=reveal&key=password", "two");

@@ -98,11 +98,11 @@ class DemoGuidesIT {
             click(browser, "Approve", "Release…");
             browser.confirm("Release to demo");
 
-            browser.sees("Applied 1 · Validated 2");
+            browser.sees("1 applied · 2 validated");
             ManualPicturesIT.take(browser, "guide-canary");
             click(browser, "Advance");
             browser.confirm("Advance");
-            browser.find("Roll back").waitFor();
+            browser.find("Undo").waitFor();
             awaitDiscount("20");
 
             click(browser, "Timeline");
@@ -159,9 +159,8 @@ class DemoGuidesIT {
         click(browser, "Review and release");
         browser.fill("Release note", "Autumn sale");
         click(browser, "Advanced", "Staged");
+        browser.holds("document.querySelectorAll('[placeholder=Size]').length === 1");
         browser.fill("minutes", "10");
-        for (int i = 0; i < 2; i++)
-            browser.page().locator("dialog").getByTitle("Remove").last().click();
         browser.sees("3 × orders");
         ManualPicturesIT.take(browser, "guide-request");
         browser.confirm("Request approval");

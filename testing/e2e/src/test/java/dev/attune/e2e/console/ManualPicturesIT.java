@@ -126,7 +126,7 @@ class ManualPicturesIT {
         browser.open(ROLLOUT);
         browser.sees("Baseline");
         browser.holds("document.querySelectorAll('.chart canvas').length === 3");
-        browser.sees("Applied 4 · Validated 16");
+        browser.sees("4 applied · 16 validated");
         // A loaded machine leaves gaps in the metrics, so only the manual's picture waits for the verdicts.
         if (UPDATE) browser.holds("document.querySelectorAll('.guards [data-tone=done]').length === 3");
         take(browser, "rollout");

@@ -307,7 +307,12 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.click("k.jks");
         browser.click("Review");
         browser.sees("Binary content, 6 bytes");
-        assertThat(browser.text()).contains("Not copied: ", "shop / my notes.txt: ", "shop / latin.properties: ", "shop / ref.properties: ");
+        assertThat(browser.text())
+                .contains(
+                        "Not copied: ",
+                        "shop / my notes.txt: ",
+                        "shop / latin.properties: ",
+                        "shop / ref.properties: ");
         browser.confirm("Release to mixed");
         browser.sees("Released.");
 
@@ -475,7 +480,8 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         assertThat(api("GET", "envs/frozen/settings", "").path("keepDays").asInt())
                 .isEqualTo(30);
 
-        String change = "envs/frozen/changes/" + api("POST", "envs/frozen/changes", """
+        String change = "envs/frozen/changes/"
+                + api("POST", "envs/frozen/changes", """
                 {"message": "later", "edits": [{"application": "shop", "file": "a.yaml", "base": 1, "text": "a: 2"}]}""").path("id").asText();
         api("POST", change + "/submit", "");
         browser.turnTo(change);
@@ -490,7 +496,8 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         server.put("lost", "shop", "a.yaml", "v: visible\n");
         String grants = """
                 "grants": [{"environment": "lost", "application": "shop", "file": "%s", "verbs": ["read"]}]""";
-        JsonNode token = api("POST", "tokens", "{\"name\": \"narrowed\", \"role\": \"scoped\", " + grants.formatted("*") + "}");
+        JsonNode token =
+                api("POST", "tokens", "{\"name\": \"narrowed\", \"role\": \"scoped\", " + grants.formatted("*") + "}");
         logIn(token.path("token").asText());
         browser.turnTo("envs/lost/apps/shop/files/a.yaml");
         browser.sees("visible");

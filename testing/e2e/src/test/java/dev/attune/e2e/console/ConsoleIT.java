@@ -292,9 +292,7 @@ class ConsoleIT extends ConsoleFixture {
         api("PUT", "envs/held/tune/kill-switch", "");
         String token = api("POST", "tokens", """
                 {"name": "lead", "role": "scoped",
-                 "grants": [{"environment": "held", "application": "orders", "file": "*", "verbs": ["admin"]}]}""")
-                .path("token")
-                .asText();
+                 "grants": [{"environment": "held", "application": "orders", "file": "*", "verbs": ["admin"]}]}""").path("token").asText();
         logIn(token);
         browser.turnTo("envs/held/apps/orders/policies/queue");
 
@@ -310,7 +308,8 @@ class ConsoleIT extends ConsoleFixture {
         try {
             browser.turnTo("envs/an-environment-with-a-long-name/apps/orders/files/a.yaml?tab=gray");
             browser.sees("Edit the content first");
-            browser.holds("document.querySelector('.topbar > :last-child').getBoundingClientRect().right <= innerWidth");
+            browser.holds(
+                    "document.querySelector('.topbar > :last-child').getBoundingClientRect().right <= innerWidth");
 
             browser.find("New rule").click(new Locator.ClickOptions().setForce(true));
             browser.holds("document.querySelector('.toasts').innerText.includes('Edit the content first')");

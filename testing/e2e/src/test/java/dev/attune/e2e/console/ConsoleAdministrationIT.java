@@ -501,7 +501,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         logIn(token.path("token").asText());
         browser.turnTo("envs/lost/apps/shop/files/a.yaml");
         browser.sees("visible");
-        api("PUT", "tokens/" + token.path("id").asText(), "{" + grants.formatted("b.yaml") + "}");
+        api("PUT", "tokens/" + token.path("id").asText(), "{\"role\": \"scoped\", " + grants.formatted("b.yaml") + "}");
 
         browser.sees("Requires the “read” permission.");
         assertThat(browser.text()).doesNotContain("deleted");

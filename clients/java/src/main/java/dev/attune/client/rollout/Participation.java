@@ -5,6 +5,7 @@ import dev.attune.model.rollout.Directive;
 import dev.attune.model.rollout.RestartScope;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +35,15 @@ public final class Participation<S> {
     /** The maximum number of retained checked writes that were accepted and are not decided yet. */
     static final int OPEN_WRITES_MAX = 64;
 
+    /** After this many updates without a directive, the instance assumes that it has missed the end of a write. */
+    static final int IDLE_UPDATES_MAX = 64;
+
     private final BiPredicate<S, S> same;
     private final Predicate<S> whole;
     // By rollout, the least recently used first.
     private final Map<Long, Talk<S>> talks = new LinkedHashMap<>(TALKS_MAX, 0.75f, true);
     private final ReceiptBook receipts = new ReceiptBook();
+    private Set<Long> lastOpenWrites = Set.of();
     private String refusal = "";
     private boolean refusesAll;
     private String vetoed = "";
@@ -104,6 +109,8 @@ public final class Participation<S> {
         boolean outdated;
         // The id of its write, once a directive has named it.
         long write;
+        // The number of updates since its last directive.
+        long idleUpdates;
         // Whether this process has asked for a restart. A later update can hide the key that needs it.
         boolean awaitsRestart;
         // The last directive that the instance abstained from while it was starting.
@@ -432,12 +439,23 @@ public final class Participation<S> {
     /** Forgets the receipts of the writes that are decided, and the states before them. Call it after each update that lists its open writes. */
     public void retain(Set<Long> openWrites) {
         receipts.retain(openWrites);
-        for (Talk<S> talk : talks.values()) if (talk.committed && !openWrites.contains(talk.write)) talk.former = null;
+        // Only COMMIT names the id of a write. But one that is still open was in the previous update too.
+        boolean earlierAreDecided = Collections.disjoint(lastOpenWrites, openWrites);
+        lastOpenWrites = Set.copyOf(openWrites);
+        talks.forEach((rollout, talk) -> {
+            if (talk.committed && !openWrites.contains(talk.write)) talk.former = null;
+            if (rollout < Directive.FIRST_WRITE || ++talk.idleUpdates < IDLE_UPDATES_MAX || talk.staged) return;
+            talk.accepted = null;
+            if (earlierAreDecided) talk.former = null;
+        });
     }
 
     private Talk<S> talk(long rollout) {
         Talk<S> talk = talks.get(rollout);
-        if (talk != null) return talk;
+        if (talk != null) {
+            talk.idleUpdates = 0;
+            return talk;
+        }
         talk = new Talk<>();
         talks.put(rollout, talk);
         Map<Group, Integer> sizes = new LinkedHashMap<>();

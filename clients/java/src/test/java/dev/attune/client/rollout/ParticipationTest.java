@@ -219,6 +219,43 @@ final class ParticipationTest {
                 .isFalse();
     }
 
+    private void acceptWrite(long write, State trial) {
+        Directive prepare = new Directive(Directive.Kind.PREPARE, Directive.FIRST_WRITE + write, 1, 20);
+        one.directed(prepare, trial);
+        one.voted(prepare, trial, "");
+    }
+
+    @Test
+    void writesWhoseEndWasMissed_releaseTheirStates_butARolloutDoesNot() {
+        State waiting = state(13, 4, "a=4");
+        one.restored(7, 2, waiting);
+        acceptWrite(1, OTHER);
+        acceptWrite(2, NEW);
+        one.inForce(OLD, NEW);
+
+        for (long write = 1; write < Participation.IDLE_UPDATES_MAX; write++) one.retain(Set.of(write));
+        assertThat(one.isWayBack(OLD)).isTrue();
+        assertThat(one.isDecided(NEW, OTHER)).isTrue();
+
+        one.retain(Set.of(1_000L));
+        assertThat(one.isWayBack(OLD)).isFalse();
+        assertThat(one.isDecided(NEW, OTHER)).isFalse();
+        assertThat(one.isDecided(OLD, NEW)).isFalse();
+        assertThat(one.isDecided(NEW, waiting)).isTrue();
+    }
+
+    @Test
+    void writeThatStaysOpen_keepsItsWayBack() {
+        acceptWrite(1, NEW);
+        one.inForce(OLD, NEW);
+
+        for (long other = 2; other < 3 * Participation.IDLE_UPDATES_MAX; other++) one.retain(Set.of(1L, other));
+        assertThat(one.isWayBack(OLD)).isTrue();
+
+        one.retain(Set.of());
+        assertThat(one.isWayBack(OLD)).isFalse();
+    }
+
     @Test
     void dryRun_isNotRemembered() {
         Directive dryRun = directive(Directive.Kind.DRY_RUN, 1);

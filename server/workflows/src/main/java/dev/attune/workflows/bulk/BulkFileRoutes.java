@@ -35,7 +35,7 @@ public final class BulkFileRoutes implements Routes {
                 .query("tag", "only files with this tag")
                 .query("owner", "only files of this owner")
                 .query("after", "the start of the page, from the previous page")
-                .query("limit", "the maximum page size, 1 to 200; 200 when absent")
+                .query("limit", "the maximum page size, 1 to 10000; 200 when absent")
                 .returns(200, SearchResponse.class)
                 .summary("Finds keys and values in the current files that the caller may see."));
         table.add(Route.get("/api/v1/envs/{env}/export", Permission.READ, "exportEnvironment", this::export)
@@ -119,7 +119,7 @@ public final class BulkFileRoutes implements Routes {
                 request.query("tag"),
                 request.query("owner"),
                 request.query("after").map(SearchCursor::parse),
-                (int) Math.max(1, Math.min(request.queryLong("limit", FileSearch.HITS_MAX), FileSearch.HITS_MAX)));
+                Math.clamp(request.queryLong("limit", FileSearch.HITS_DEFAULT), 1, FileSearch.HITS_MAX));
         return Reply.json(200, service.search(request.principal(), criteria));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.e2e.cluster.InProcessCli;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -164,6 +165,64 @@ final class CatalogTest extends SharedNodeFixture {
                         "found/web/a.yaml (line 1) # legacy note",
                         "found/web/nginx.conf (line 2) proxy_pass http://Legacy;");
         assertThat(ok("file search sealed --in found")).doesNotContain("nginx");
+    }
+
+    @Test
+    void search_findsTheKeysOfProfiles_andIgnoresSurroundingSpaces() {
+        put("profiled/web/a.yaml", """
+                db:
+                  host: base
+                ---
+                spring.config.activate.on-profile: eu
+                db:
+                  host: paris
+                """);
+
+        for (String text : new String[] {"db.host", "db.host ", " DB.host"})
+            assertThat(search(text, "profiled")).containsExactly("db.host base", "eu:db.host paris");
+        assertThat(search("paris", "profiled")).containsExactly("eu:db.host paris");
+    }
+
+    @Test
+    void search_listsEachKeyOnce_andTheLinesThatNoKeyShows() {
+        put("once/web/a.properties", "pay.a=old\r\npay.a=caf\\u00e9\r\npay.b=one \\\r\n  pay\r\n#pay\r\nsize=8\r\n");
+        put("once/web/b.yaml", """
+                pay:
+                  a: 'it''s' # note
+                  b: >
+                    pay now,
+                    or pay later
+                size: 9 # pay
+                payer: {}
+                """);
+        put("once/web/c.json", "{\n\"pay\": {\n\"a\": \"\\u0041\"\n}\n}");
+        put("once/web/d.toml", "[pay.card]\na = 1 # note\n");
+        put("once/web/e.xml", "<app>\n<pay>\n<a>1</a>\n</pay>\n</app>");
+
+        assertThat(search("pay", "once"))
+                .map(row -> row.replaceAll("(pay\\.b pay now).*", "$1"))
+                .containsExactly(
+                        "pay.a café",
+                        "pay.b one pay",
+                        "(line 1) pay.a=old",
+                        "(line 5) #pay",
+                        "pay.a it's",
+                        "pay.b pay now",
+                        "(line 6) size: 9 # pay",
+                        "(line 7) payer: {}",
+                        "pay.a A",
+                        "pay.card.a 1",
+                        "pay.a 1");
+        assertThat(search("size=8", "once")).containsExactly("(line 6) size=8");
+    }
+
+    /** Returns the rows without their files. */
+    private List<String> search(String text, String environment) {
+        return node.ok("", "file", "search", text, "--in", environment)
+                .lines()
+                .skip(1)
+                .map(line -> line.replaceFirst("\\S+ +", "").replaceAll(" +", " "))
+                .toList();
     }
 
     @ParameterizedTest

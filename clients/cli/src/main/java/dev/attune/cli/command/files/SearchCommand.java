@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
 /** The {@code search} command. */
 @Command(description = "Search file names, keys, values and all other text in all environments.")
 public final class SearchCommand extends BaseCommand {
-    private static final PagedList<SearchResponse> HITS = new PagedList<>(SearchResponse.class, "hits", "after", 200);
+    private static final PagedList<SearchResponse> HITS =
+            new PagedList<>(SearchResponse.class, "hits", "after", 10_000);
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "TEXT", description = "The text to find, in any letter case.")
     String text = "";

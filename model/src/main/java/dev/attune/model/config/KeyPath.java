@@ -43,6 +43,7 @@ public final class KeyPath {
      * Returns the key with dots in place of brackets, so that {@code texts[404]} and {@code texts.404} compare equal.
      */
     public static String plain(String key) {
+        if (key.indexOf('[') < 0) return key;
         StringBuilder plain = new StringBuilder();
         for (String each : names(key))
             plain.append('.').append(isBracketed(each) ? each.substring(1, each.length() - 1) : each);

@@ -75,9 +75,10 @@ final class CountedValues {
         List<Item> items = new ArrayList<>();
         for (Part part : content == null ? List.<Part>of() : content.documents()) {
             String scope = part.isForAll() ? "" : part.scope() + ":";
-            part.keys()
-                    .forEach((key, value) ->
-                            items.add(new Item(new Value(toSlot(scope + key), aliases.apply(value)), scope + key, 0)));
+            part.keys().forEach((key, value) -> {
+                String name = scope.isEmpty() ? key : scope + key;
+                items.add(new Item(new Value(toSlot(name), aliases.apply(value)), name, 0));
+            });
         }
         return new CountedValues(items);
     }
@@ -113,11 +114,11 @@ final class CountedValues {
     }
 
     static String toUnit(String key) {
-        return INDEX.split(key, 2)[0];
+        return key.indexOf('[') < 0 ? key : INDEX.split(key, 2)[0];
     }
 
     private static String toSlot(String key) {
-        return INDEX.matcher(key).replaceAll("[]");
+        return key.indexOf('[') < 0 ? key : INDEX.matcher(key).replaceAll("[]");
     }
 
     long count(Value value) {
@@ -142,11 +143,16 @@ final class CountedValues {
         return (unit.isEmpty() ? shown : shown.sorted()).toList();
     }
 
+    /** Returns whether a unit has the same items in the same order in another content. */
+    boolean hasSame(String unit, CountedValues other) {
+        return units.getOrDefault(unit, List.of()).equals(other.units.getOrDefault(unit, List.of()));
+    }
+
     /** Returns the items of a slot whose values occur less often in another content. */
     List<Item> listSurplus(String slot, CountedValues other) {
-        return inSlot(slot).stream()
-                .filter(each -> count(each.value) > other.count(each.value))
-                .toList();
+        List<Item> surplus = new ArrayList<>();
+        for (Item each : inSlot(slot)) if (count(each.value) > other.count(each.value)) surplus.add(each);
+        return surplus;
     }
 
     /** Returns the words of a slot that occur less often in another content. */

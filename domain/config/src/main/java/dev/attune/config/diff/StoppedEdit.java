@@ -164,7 +164,7 @@ public final class StoppedEdit {
         }
 
         boolean isEdited(String unit) {
-            return !good.spell(unit).equals(bad.spell(unit));
+            return !good.hasSame(unit, bad) && !good.spell(unit).equals(bad.spell(unit));
         }
 
         List<Repeat> findRepeats(String file) {

@@ -2,7 +2,6 @@ package dev.attune.config.edit;
 
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
-import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.Bytes;
@@ -119,8 +118,13 @@ public final class Credentials {
     /** Masks two versions of a file so that a changed credential still differs. */
     public static Masked mask(String file, Format format, String older, String newer, ParseLimits limits) {
         if (format == Format.BINARY) return new Masked(older, newer);
-        Document before = maskOverridden(parse(file, format, older, limits));
-        Document after = maskOverridden(parse(file, format, newer, limits));
+        return mask(parse(file, format, older, limits), parse(file, format, newer, limits));
+    }
+
+    /** Masks two versions of a text file. One that could not be parsed is given as binary. */
+    public static Masked mask(Document older, Document newer) {
+        Document before = maskOverridden(toText(older));
+        Document after = maskOverridden(toText(newer));
         Set<NamedValue> known = findHidden(before);
         return new Masked(mask(before, known, known), mask(after, findHidden(after), known));
     }
@@ -138,13 +142,15 @@ public final class Credentials {
         return isPrivateKey(content) || content.text().startsWith(SecretSyntax.MARK);
     }
 
-    /** An invalid content is searched line by line. */
     private static Document parse(String file, Format format, String text, ParseLimits limits) {
-        try {
-            return Document.stored(file, format, Bytes.utf8(text), limits);
-        } catch (InvalidDocumentException e) {
-            return Document.storedOrBinary(file, Format.TEXT, Bytes.utf8(text), limits);
-        }
+        return Document.storedOrBinary(file, format, Bytes.utf8(text), limits);
+    }
+
+    /** An invalid content is searched line by line. */
+    private static Document toText(Document content) {
+        return content.format() == Format.BINARY
+                ? parse(content.file(), Format.TEXT, TextFile.shown(content.bytes()), content.limits())
+                : content;
     }
 
     private static String mask(Document content, Set<NamedValue> found, Set<NamedValue> known) {

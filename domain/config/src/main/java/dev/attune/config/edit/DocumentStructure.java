@@ -42,10 +42,11 @@ public final class DocumentStructure {
             Map<String, List<String>> paths = new LinkedHashMap<>();
             String scope = part.scope();
             collect(single.tree(), new ArrayList<>(), scope, paths);
-            KeyEditor editor = KeyEditor.create(file.format(), text, file.limits());
+            // Few files have tags, and the scan costs more than the parse.
+            KeyEditor editor = text.indexOf('!') < 0 ? null : KeyEditor.create(file.format(), text, file.limits());
             paths.values().forEach(path -> shapes.put(scope + "\n" + KeyPath.join(path), new Shape(path, "")));
             for (String key : part.keys().keySet()) {
-                String tags = editor.findTags(key);
+                String tags = editor == null ? "" : editor.findTags(key);
                 memory.count(tags.length());
                 shapes.put(scope + "\n" + key, new Shape(paths.getOrDefault(KeyPath.plain(key), List.of()), tags));
             }

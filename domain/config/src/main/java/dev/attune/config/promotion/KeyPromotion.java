@@ -219,6 +219,7 @@ public final class KeyPromotion {
         present.keySet().removeAll(copied);
         edits.addAll(listRemovals(present, new TreeSet<>(wanted.keySet())));
         if (target != null) edits.addAll(additions);
+        else if (edits.isEmpty() && equalsSource(wanted, changed)) return source;
         try {
             KeyEdits.requireAffordable(
                     edits.size(), Math.max(start.bytes().size(), source.bytes().size()));

@@ -71,11 +71,10 @@ public final class DeclaredValues {
     /** Returns the content of a release with the declared values in place of the tuned ones. */
     public Document parseDeclared(Coordinate file, StoredRelease stored, ReadLevel level) {
         return readTuned(file, level, tuning -> tuning.parseDeclared(stored))
-                .orElseGet(() -> Document.storedOrBinary(
+                .orElseGet(() -> ParsedContents.parseStored(
                         file.file(),
                         stored.formatOf(file.file()),
-                        stored.release().text(),
-                        NodeLimits.parsing()));
+                        stored.release().text()));
     }
 
     /** Returns the keys whose tuned values a deployed content would declare. */

@@ -22,6 +22,7 @@ import dev.attune.model.config.Placeholders;
 import dev.attune.model.config.Release;
 import dev.attune.services.checks.ServedFormat;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.ParsedContents;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.secrets.ExposedSecrets;
 import dev.attune.services.secrets.SecretKeyIndex;

@@ -9,10 +9,10 @@ import dev.attune.config.release.TunedValues;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.ParsedContents;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
-import dev.attune.services.memory.NodeLimits;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,9 +51,7 @@ public final class EditProtection {
         }
 
         @Nullable Document parse(@Nullable Bytes content, TunedValues tuned) {
-            return content == null
-                    ? null
-                    : tuned.removeFrom(Document.storedOrBinary(file.file(), format, content, NodeLimits.parsing()));
+            return content == null ? null : tuned.removeFrom(ParsedContents.parseStored(file.file(), format, content));
         }
     }
 

@@ -10,6 +10,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.FileMove;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.ParsedContents;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
@@ -50,9 +51,11 @@ public final class EditResolver {
 
     /** Encrypts the plaintext that a promotion brings for the secret keys of its target. */
     public Document encryptPromoted(Coordinate file, Format format, Bytes content, SecretOptions options) {
-        return transactions.read(
+        Document encrypted = transactions.read(
                 ReadLevel.STALE,
                 view -> admitter.parser.parseMerged(admitter.read(view, file).withFormat(format), content, options));
+        ParsedContents.offer(encrypted);
+        return encrypted;
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.files.ParsedContents;
 import dev.attune.services.memory.NodeLimits;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

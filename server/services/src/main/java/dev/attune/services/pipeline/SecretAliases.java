@@ -58,7 +58,9 @@ public record SecretAliases(Set<String> supplied, Function<String, Optional<Byte
         if (!hidden.isEmpty())
             for (String each : Stream.concat(list(after), supplied.stream()).toList())
                 if (!accepted.contains(alias.apply(each))) aliases.put(each, hidden.get(0));
-        return text -> SecretSyntax.ENCRYPTED.matcher(text).replaceAll(match -> alias.apply(match.group()));
+        return text -> text.indexOf('{') < 0
+                ? text
+                : SecretSyntax.ENCRYPTED.matcher(text).replaceAll(match -> alias.apply(match.group()));
     }
 
     private static Stream<String> list(@Nullable Document content) {

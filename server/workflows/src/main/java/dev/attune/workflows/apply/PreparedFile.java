@@ -23,7 +23,7 @@ import dev.attune.config.settings.FileSettings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
-import dev.attune.model.text.TextFile;
+import dev.attune.services.files.ParsedContents;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.secrets.SecretTransfer;
@@ -136,15 +136,7 @@ record PreparedFile(
                         author.name(),
                         secrets.findSupplied(content, current),
                         secrets.ciphers().fingerprints(),
-                        merge == null
-                                ? null
-                                : merge.planValues(
-                                        Document.storedOrBinary(
-                                                file.file(),
-                                                settings.formatOf(file.file()),
-                                                content,
-                                                NodeLimits.parsing()),
-                                        author.name()),
+                        merge == null ? null : merge.planValues(parseStored(content), author.name()),
                         submission,
                         managed.listed())
                 .put(file));
@@ -299,6 +291,10 @@ record PreparedFile(
         return credentials.isEmpty() ? given : given.withContent(Credentials.mark(given, credentials));
     }
 
+    private Document parseStored(Bytes version) {
+        return ParsedContents.parseStored(file.file(), settings.formatOf(file.file()), version);
+    }
+
     private Document parse(Bytes version) {
         return Document.stored(file.file(), settings.formatOf(file.file()), version, NodeLimits.parsing());
     }
@@ -327,12 +323,7 @@ record PreparedFile(
                     warning,
                     others,
                     null);
-        Credentials.Masked shown = Credentials.mask(
-                file.file(),
-                settings.formatOf(file.file()),
-                TextFile.shown(current),
-                TextFile.shown(content),
-                NodeLimits.parsing());
+        Credentials.Masked shown = Credentials.mask(parseStored(current), parseStored(content));
         String before = shown.before();
         Set<String> unchanged = Set.copyOf(Secrets.tokens(before));
         String after = SecretSyntax.ENCRYPTED

@@ -57,12 +57,12 @@ final class WriteFinder {
     /** Returns the selected write of a file that took effect or was stopped last. Tuning and restarts do not count. */
     Optional<AuditedWrite> findLast(Coordinate file, Predicate<AuditedWrite> selected) {
         Predicate<AuditedWrite> counts = each -> affects(each, file) && selected.test(each);
-        String label = WriteLabels.ofFile(file);
+        String rollouts = WriteLabels.ofRollouts(file);
         // A rollout that began earlier may have ended later.
-        return scan(label, Long.MAX_VALUE, 0)
+        return scan(WriteLabels.ofFile(file), Long.MAX_VALUE, 0)
                 .filter(counts)
                 .findFirst()
-                .map(newest -> scan(label, newest.revision(), results.findEarliestStart(newest.timeMillis()))
+                .map(newest -> scan(rollouts, newest.revision(), results.findEarliestStart(newest.timeMillis()))
                         .filter(each -> each.rollout() > 0 && counts.test(each))
                         .reduce(
                                 newest,

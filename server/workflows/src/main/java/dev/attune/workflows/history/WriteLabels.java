@@ -18,6 +18,7 @@ import java.util.Set;
 /** The labels by which the {@link AuditIndex} finds the writes of an environment, an application or a file. */
 public final class WriteLabels {
     private static final String TUNED = " tuned";
+    private static final String ROLLED_OUT = " rolled out";
     private static final String UNDECIDED = " undecided";
 
     private WriteLabels() {}
@@ -43,16 +44,22 @@ public final class WriteLabels {
         return file.environment() + "/" + file.application() + "/" + file.file();
     }
 
+    /** Returns the label of those of a file's writes that may have started a rollout. */
+    static String ofRollouts(Coordinate file) {
+        return ofFile(file) + ROLLED_OUT;
+    }
+
     /** The records of a transaction together must name every file that {@link AuditedWrite#read} finds. */
     private static Set<String> listLabels(StoreView view, AuditLink link) {
         Set<String> labels = new HashSet<>();
+        WriteRecord write = link.record().write();
         for (WriteRecord.Edit each : listEdits(view, link.record())) {
             Coordinate file = each.file();
             labels.add(file.environment());
             labels.add(file.environment() + "/" + file.application());
             labels.add(ofFile(file) + (each.action() == WriteRecord.Action.TUNING ? TUNED : ""));
+            if (write == null || write.rollout() > 0) labels.add(ofRollouts(file));
         }
-        WriteRecord write = link.record().write();
         if (write != null && write.awaited()) labels.addAll(listReached(view, write, link.revision()));
         return labels;
     }

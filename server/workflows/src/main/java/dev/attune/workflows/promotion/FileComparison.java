@@ -37,10 +37,10 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.files.FileJson;
 import dev.attune.services.files.FileView;
+import dev.attune.services.files.ParsedContents;
 import dev.attune.services.files.ReleaseDiff;
 import dev.attune.services.files.TunedKey;
 import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.pipeline.EditProtection;
 import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
@@ -109,8 +109,8 @@ final class FileComparison {
     private static @Nullable Document parse(Side side) {
         FileView view = side.view();
         if (view == null) return null;
-        return Document.storedOrBinary(
-                side.file().file(), view.format(), view.release().text(), NodeLimits.parsing());
+        return ParsedContents.parseStored(
+                side.file().file(), view.format(), view.release().text());
     }
 
     /** Each environment tunes its own values, so the values that people declared are compared. */

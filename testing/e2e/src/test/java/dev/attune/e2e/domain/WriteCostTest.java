@@ -2,16 +2,11 @@ package dev.attune.e2e.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.management.ThreadMXBean;
 import dev.attune.client.AttuneClient;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,8 +16,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class WriteCostTest extends VotingFixture {
     private static final int WRITES = 40;
     private static final int ROUTES = 300;
-    private static final Pattern SERVING_THREADS =
-            Pattern.compile("attune-(call|request|work|watch)-|JRaft-|vert.x-eventloop");
     private static final List<String> METRICS = List.of(
             "attune_log_applied_bytes_total",
             "attune_session_frames_received_total",
@@ -47,7 +40,7 @@ final class WriteCostTest extends VotingFixture {
         double[] before = readMetrics();
         for (int write = 0; write < WRITES; write++) {
             int size = write;
-            allocated = Math.min(allocated, measureAllocation(() -> publish(writer, size)));
+            allocated = Math.min(allocated, NodeAllocations.measure(() -> publish(writer, size)));
             double[] after = readMetrics();
             for (int i = 0; i < least.length; i++) least[i] = Math.min(least[i], after[i] - before[i]);
             before = after;
@@ -72,11 +65,12 @@ final class WriteCostTest extends VotingFixture {
             String path = "/api/v1/envs/" + environment + "/apps/gateway/files/routes" + round + ".yaml";
             write = Math.min(
                     write,
-                    measureAllocation(() ->
+                    NodeAllocations.measure(() ->
                             rest().sendAsync("PUT", path, listRoutes(31, 32)).join()));
             undo = Math.min(
                     undo,
-                    measureAllocation(() -> rest().sendAsync("POST", undone, "").join()));
+                    NodeAllocations.measure(
+                            () -> rest().sendAsync("POST", undone, "").join()));
             assertThat(ok("get " + routes)).isEqualToIgnoringWhitespace(listRoutes(30, 32));
         }
 
@@ -99,24 +93,6 @@ final class WriteCostTest extends VotingFixture {
                 .findFirst()
                 .orElseThrow()
                 .group(1);
-    }
-
-    /** Returns what the threads that serve a call allocate during it. The client and the background tasks have others. */
-    private static long measureAllocation(Runnable call) {
-        Map<Long, Long> before = readAllocations();
-        call.run();
-        return readAllocations().entrySet().stream()
-                .mapToLong(each -> Math.max(0, each.getValue() - before.getOrDefault(each.getKey(), 0L)))
-                .sum();
-    }
-
-    private static Map<Long, Long> readAllocations() {
-        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        Map<Long, Long> bytes = new HashMap<>();
-        for (ThreadInfo each : threads.getThreadInfo(threads.getAllThreadIds()))
-            if (each != null && SERVING_THREADS.matcher(each.getThreadName()).lookingAt())
-                bytes.put(each.getThreadId(), threads.getThreadAllocatedBytes(each.getThreadId()));
-        return bytes;
     }
 
     private void publish(AttuneClient writer, int size) {

@@ -1,4 +1,4 @@
-package dev.attune.services.pipeline;
+package dev.attune.services.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,6 +24,21 @@ final class ParsedContentsTest {
                 .isNull();
         assertThat(ParsedContents.find("once.yaml", Format.YAML, Bytes.utf8("a: 2\n")))
                 .isNull();
+    }
+
+    @Test
+    void storedContent_isParsedOnce_butDoesNotCountAsValid() {
+        Bytes mistyped = Bytes.utf8("a:1\n");
+        Bytes large = Bytes.utf8("a: " + "x ".repeat(20_000));
+
+        assertThat(ParsedContents.parseStored("old.yaml", Format.YAML, large).keys())
+                .isNotNull()
+                .isSameAs(ParsedContents.parseStored("old.yaml", Format.YAML, large)
+                        .keys());
+        ParsedContents.parseStored("old.yaml", Format.YAML, mistyped);
+
+        assertThat(ParsedContents.find("old.yaml", Format.YAML, large)).isNull();
+        assertThat(ParsedContents.find("old.yaml", Format.YAML, mistyped)).isNull();
     }
 
     @ParameterizedTest

@@ -56,6 +56,8 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <!-- CacheableJars copies these. -->
+              <excludeArtifactIds>picocli,org.eclipse.jgit</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/attune/lib</outputDirectory>
             </configuration>
           </execution>
@@ -116,6 +118,32 @@
                 <argument>${maven.multiModuleProjectDirectory}</argument>
                 <argument>${project.build.directory}/attune/manual</argument>
               </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>cacheable-jars</id>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>${project.basedir}/src/build/java/CacheableJars.java</argument>
+                <argument>${project.build.directory}/attune/lib</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The launcher prints it without a JVM, and names its caches after it. -->
+            <id>version</id>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <commandlineArgs>-XX:TieredStopAtLevel=1 -classpath %classpath dev.attune.cli.AttuneCli --version</commandlineArgs>
+              <outputFile>${project.build.directory}/attune/lib/launcher/version</outputFile>
             </configuration>
           </execution>
         </executions>

@@ -1,55 +1,64 @@
-# Class-data archives, which halve the start time. Everything also works without them.
-# Archiving the JDK's classes too saves little, and doubles the time to make an archive. A server with only the C1 compiler is slow under load.
+# The JDK's ahead-of-time caches, which make starts several times faster. Everything also works without them.
+# A server with only the C1 compiler would start sooner, but is slow under load.
 
-# An archive fits one build, one JDK and one location.
 if [ "${BASH_SOURCE[1]}" != "$0" ]; then
   # Started from a checkout, whose next build empties this folder.
-  cds=$home/cds
-  sum=$(cksum <<< "$java_build")
+  caches=$home/cds
 else
-  # An installed distribution may be read-only, and an upgrade replaces it in place.
-  cds=${ATTUNE_CACHE:-${XDG_CACHE_HOME:-${HOME:-/tmp}/.cache}/attune}
-  sum=$( (echo "$java_build $home" && ls -ln "$home/lib") | cksum)
+  # An installed distribution may be read-only.
+  caches=~/.cache
+  caches=${ATTUNE_CACHE:-${XDG_CACHE_HOME:-$caches}/attune}
 fi
-cds+=/$java_version-${sum%% *}
+caches+=/$java_version${home//\//-}
 
-# $1 is the archive, $2 the option that makes it, $3 the class path, and the rest the command of the training run.
+# A cache is code, so it must belong to this user or to root.
+is_trusted() {
+  [ -O "$1" ] || [ -n "$(find "$1" -prune -user 0 2> /dev/null)" ]
+}
+
+# Writes the cache $1, and deletes that of the previous build. $2 is the class path, and the rest the command of the training run.
 train() {
-  local archive=$1 make=$2 path=$3 work run=("$java")
-  shift 3
+  local cache=$1 path=$2 work=$1.training old run=("$java")
+  shift 2
+  for old in "${cache%-*}"-*; do [ "$old" = "$cache" ] || rm -rf "$old"; done
+  mkdir "$work"
+  cd "$work"
+  # The user's agents, debugging ports and passwords are not for this JVM.
+  unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+  # If memory runs out, Linux ends this run instead of the program beside it.
+  echo 1000 > /proc/self/oom_score_adj || true
   # macOS has no timeout command.
-  command -v timeout > /dev/null && run=(timeout -k 15 45 "$java")
-  work=$(mktemp -d "$cds/.training.XXXXXX")
-  # The braces also send the shell's own report of a killed run to the log.
-  { (cd "$work" && "${run[@]}" "$make=archive" -Djava.io.tmpdir=. "${flags[@]}" -cp "$path" "$@"); } \
-    > "$cds/training.log" 2>&1 < /dev/null 8>&- 9>&- || true
-  if [ -s "$work/archive" ]; then mv -f "$work/archive" "$archive"; else : > "$archive"; fi
+  ! command -v timeout || run=(timeout -k 15 600 "$java")
+  run=(nice "${run[@]}" "${flags[@]}" -XX:AOTConfiguration=classes -Djava.io.tmpdir=. -cp "$path")
+  # -XX:AOTCacheOutput would run both JVMs at once.
+  if "${run[@]}" -XX:AOTMode=record "$@" && "${run[@]}" -XX:AOTMode=create -XX:AOTCache=cache; then mv -f cache "$cache"; fi
+  cd /
   rm -rf "$work"
 }
 
-# Adds the archive named $1 to flags, and first makes it if it is missing. The rest is the class path and the command of the training run.
-use_archive() {
-  local archive=$cds/$1.jsa make=-XX:ArchiveClassesAtExit take=-XX:SharedArchiveFile
-  [ -n "${ATTUNE_NO_CDS:-}" ] && return 0
-  # The ahead-of-time cache holds linked classes and the compiler's profiles too, and takes twice as long to make.
-  if [ "$1" = server ]; then
-    archive=$cds/$1.aot make=-XX:AOTCacheOutput take=-XX:AOTCache
-    flags+=('-Xlog:aot*=off')
+# Creates the cache $1 as an empty file, and succeeds for only one of the commands that try. If the training fails or is killed, the file stays
+# empty, and can be claimed again after an hour.
+claim() {
+  [ ! -e "$1" ] || [ -n "$(find "$1" -size 0 -mmin +60 -print -delete)" ] || return 1
+  (umask 022 && set -o noclobber && mkdir -p "$caches" && [ -O "$caches" ] && : > "$1")
+}
+
+# Adds the cache of the program $1 to flags, or starts to write it for later commands. The rest is the class path and the command of the training run.
+use_cache() {
+  # The JVM refuses a cache together with other options for sharing classes.
+  [[ -z ${ATTUNE_NO_CDS:-} && ! $user_options =~ -Xshare|-XX:(AOT|Shared|DumpLoaded|ArchiveClasses) ]] || return 0
+  local sum cache
+  # An upgrade replaces the jars in place.
+  sum=$({ echo "$java_build $build" && LC_ALL=C TZ=UTC exec ls -ln "$home/lib"; } | cksum)
+  cache=$caches/$1-${sum%% *}.aot
+  if [ ! -s "$cache" ] && claim "$cache" 2> /dev/null; then
+    # The subshell keeps the run from becoming a child of the JVM. It outlives the terminal, and holds none of the caller's pipes or locks.
+    (
+      trap '' HUP
+      umask 022
+      train "$cache" "${@:2}" > "$caches/$1.log" 2>&1 < /dev/null 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&- &
+      [ -z "${ATTUNE_WAIT_FOR_CACHE:-}" ] || wait
+    ) > /dev/null 2>&1
   fi
-  # An empty archive records a failed training run, perhaps on a busy host. It is repeated after a day.
-  [ ! -e "$archive" ] || [ -s "$archive" ] || find "$archive" -mtime +0 -delete 2> /dev/null || true
-  if [ ! -e "$archive" ] && mkdir -p "$cds" 2> /dev/null && (: >> "$cds/.lock") 2> /dev/null && [ -w "$cds" ]; then
-    # Nodes started together train once: the others wait for the first.
-    if command -v flock > /dev/null; then
-      exec 8> "$cds/.lock"
-      flock 8
-    fi
-    if [ ! -e "$archive" ]; then
-      [ -t 2 ] && printf 'attune: preparing fast starts (once for each build) …\n' >&2
-      train "$archive" "$make" "${@:2}"
-    fi
-    exec 8>&-
-  fi
-  [ -s "$archive" ] || return 0
-  flags+=("$take=$archive")
+  if [ -s "$cache" ] && is_trusted "$caches" && is_trusted "$cache"; then flags+=("-XX:AOTCache=$cache"); fi
 }

@@ -1,7 +1,9 @@
 package dev.attune.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.attune.harness.junit.Needs;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.ProcessResult;
 import java.io.IOException;
@@ -9,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -52,26 +55,6 @@ final class LauncherTest {
     }
 
     @Test
-    void distributionThatWasMoved_getsAnArchiveOfItsOwn(@TempDir Path other) throws Exception {
-        Path cache = other.resolve("cache");
-        startWithArchive(folder, cache);
-        startWithArchive(folder, cache);
-
-        startWithArchive(Files.move(folder, other.resolve("moved")), cache);
-
-        try (Stream<Path> archives = Files.list(cache)) {
-            assertThat(archives).hasSize(2);
-        }
-    }
-
-    private static void startWithArchive(Path home, Path cache) throws IOException, InterruptedException {
-        launcher(home, "list")
-                .environment("JAVA_HOME", home.resolve("jdk").toString())
-                .environment("ATTUNE_CACHE", cache.toString())
-                .runOrFail();
-    }
-
-    @Test
     void anyLocaleWithoutCharactersOfItsOwn_readsArgumentsAsUtf8() throws Exception {
         assertThat(characters(Map.of())).isEqualTo("UTF-8");
         assertThat(characters(Map.of("LANG", "C"))).isEqualTo("UTF-8");
@@ -80,17 +63,18 @@ final class LauncherTest {
         assertThat(characters(Map.of("LANG", "C.UTF-8", "LC_CTYPE", "none"))).isEqualTo("UTF-8");
     }
 
-    /** Runs the launcher with this PATH and no JAVA_HOME, over a JVM that prints its arguments and writes an archive. */
+    /** Runs the launcher with this PATH and no JAVA_HOME, over a JVM that prints its arguments and writes a cache. */
     private String startWithPath(String path, Map<String, String> variables, String command) throws Exception {
         writeScript(folder.resolve("jdk/bin/java"), """
-                case $1 in
+                case $* in *AOTMode=record*) echo "run $JAVA_TOOL_OPTIONS" >> "$0.trainings"; [ ! -p "$0.gate" ] || cat "$0.gate" ;; esac
+                case $* in
                   -XshowSettings:*) echo "    java.home = ${0%/bin/java}" >&2 ;;
-                  -XX:ArchiveClassesAtExit=*) echo classes > "${1#*=}" ;;
-                  -XX:+PrintFlagsFinal) echo "   size_t MaxHeapSize   = $((${2#*=} * 40000000))" ;;
+                  *AOTMode=create*) echo classes > cache ;;
+                  -XX:+PrintFlagsFinal*) echo "   size_t MaxHeapSize   = $((${2#*=} * 40000000))" ;;
                   *) echo "$@" ;;
                 esac""");
         ProcessResult result = launcher(folder, command)
-                .environment(Map.of("PATH", path, "ATTUNE_CACHE", folder + "/cache"))
+                .environment(Map.of("PATH", path, "ATTUNE_CACHE", folder + "/cache", "ATTUNE_WAIT_FOR_CACHE", "1"))
                 .environment(variables)
                 .run();
         assertThat(result.code()).as(result.text()).isZero();
@@ -108,31 +92,118 @@ final class LauncherTest {
     }
 
     @Test
-    void javaShim_onASystemWithoutTimeoutAndFlock_startsWithAnArchive() throws Exception {
+    void javaShim_onASystemWithoutTimeout_startsWithACache() throws Exception {
         Path tools = folder.resolve("tools");
         writeScript(tools.resolve("java"), "exec " + folder + "/jdk/bin/java \"$@\"");
-        for (String tool :
-                "dirname readlink sed cat cksum cut ls mkdir mktemp mv rm uname getconf env locale".split(" "))
+        for (String tool : "dirname readlink sed cat cksum cut ls mkdir nice mv rm uname getconf env locale".split(" "))
             writeScript(tools.resolve(tool), "PATH=/usr/bin:/bin exec " + tool + " \"$@\"");
 
         assertThat(startWithPath(tools.toString(), Map.of(), "list"))
-                .contains("-XX:SharedArchiveFile=", "dev.attune.cli.AttuneCli list");
+                .contains("-XX:AOTCache=", "dev.attune.cli.AttuneCli list");
+    }
+
+    private String list(String... variable) throws Exception {
+        return startWithPath(pathWithJdk(), variable.length == 0 ? Map.of() : Map.of(variable[0], variable[1]), "list");
+    }
+
+    private List<Path> listCaches() throws IOException {
+        try (Stream<Path> files = Files.walk(folder.resolve("cache"))) {
+            return files.filter(each -> each.toString().endsWith(".aot")).toList();
+        }
+    }
+
+    private List<String> listTrainings() throws IOException {
+        return Files.readAllLines(folder.resolve("jdk/bin/java.trainings"));
+    }
+
+    @Test
+    void commandsDuringTheTraining_neitherWaitNorTrainAgain() throws Exception {
+        Path gate = folder.resolve("jdk/bin/java.gate");
+        ProcessLauncher.of("mkfifo", gate.toString()).runOrFail();
+
+        for (int i = 0; i < 3; i++)
+            assertThat(list("ATTUNE_WAIT_FOR_CACHE", ""))
+                    .contains("AttuneCli list")
+                    .doesNotContain("AOTCache");
+        Path cache = listCaches().getFirst();
+        Files.writeString(gate, "");
+        await().atMost(Duration.ofMinutes(1)).until(() -> Files.notExists(Path.of(cache + ".training")));
+
+        assertThat(list()).contains("-XX:AOTCache=" + cache);
+        assertThat(listTrainings()).hasSize(1);
+    }
+
+    @Test
+    void upgradeInPlace_replacesTheCache() throws Exception {
+        list();
+        Path old = listCaches().getFirst();
+
+        Files.writeString(folder.resolve("lib/launcher/version"), "attune 2\n");
+
+        assertThat(list()).contains("AOTCache").doesNotContain(old.toString());
+        assertThat(listCaches()).hasSize(1);
+    }
+
+    @Test
+    void distributionThatWasMoved_getsACacheOfItsOwn(@TempDir Path other) throws Exception {
+        list();
+        folder = Files.move(folder, other.resolve("moved"));
+
+        list();
+
+        assertThat(listCaches()).hasSize(2);
     }
 
     @Test
     void cacheThatCannotBeWritten_isDoneWithout() throws Exception {
-        startWithPath(pathWithJdk(), Map.of(), "list");
-        try (Stream<Path> caches = Files.list(folder.resolve("cache"))) {
-            Path cache = caches.findFirst().orElseThrow();
-            Files.delete(cache.resolve("client.jsa"));
-            // Permissions would not stop root.
-            Files.deleteIfExists(cache.resolve(".lock"));
-            Files.createDirectory(cache.resolve(".lock"));
-        }
+        // Permissions would not stop root.
+        Files.writeString(folder.resolve("cache"), "");
 
-        assertThat(startWithPath(pathWithJdk(), Map.of(), "list"))
-                .doesNotContain("-XX:SharedArchiveFile=", ".lock")
-                .contains("dev.attune.cli.AttuneCli list");
+        assertThat(list().lines())
+                .singleElement()
+                .asString()
+                .doesNotContain("AOTCache")
+                .endsWith("AttuneCli list");
+    }
+
+    @Test
+    @Needs(Needs.ROOT)
+    void cacheOfAnotherUser_isNotLoaded() throws Exception {
+        list();
+        Path cache = listCaches().getFirst();
+        for (Path each : List.of(cache, cache.getParent())) {
+            Files.setAttribute(each, "unix:uid", 4242);
+            assertThat(list()).doesNotContain("AOTCache");
+            Files.setAttribute(each, "unix:uid", 0);
+            assertThat(list()).contains("AOTCache");
+        }
+    }
+
+    @Test
+    void usersOptions_reachNoTraining_andTheirOwnArchiveReplacesTheCache() throws Exception {
+        assertThat(list("JAVA_TOOL_OPTIONS", "-Dpassword=1")).contains("AOTCache");
+        assertThat(listTrainings()).containsExactly("run ");
+
+        for (String option : List.of("-Xshare:off", "-XX:SharedArchiveFile=own.jsa"))
+            assertThat(list("JAVA_TOOL_OPTIONS", option)).doesNotContain("AOTCache");
+    }
+
+    @Test
+    void failedTraining_isRepeatedAfterAnHour() throws Exception {
+        list();
+        Path cache = Files.writeString(listCaches().getFirst(), "");
+        assertThat(list()).doesNotContain("AOTCache");
+
+        Files.setLastModifiedTime(cache, FileTime.fromMillis(0));
+
+        assertThat(list()).contains("AOTCache");
+    }
+
+    @Test
+    void version_needsNoJvm() throws Exception {
+        Files.writeString(folder.resolve("lib/launcher/version"), "Picked up JAVA_TOOL_OPTIONS: -Da\nattune 2\n");
+
+        assertThat(startWithPath(pathWithJdk(), Map.of(), "--version")).isEqualToIgnoringNewLines("attune 2");
     }
 
     @Test
@@ -283,20 +354,6 @@ final class LauncherTest {
                         .runOrFail()
                         .lines())
                 .containsExactly("-Dstore='a -Xb' -Dc=*", options);
-    }
-
-    @Test
-    void failedTraining_isRepeatedAfterADay() throws Exception {
-        startWithPath(pathWithJdk(), Map.of(), "list");
-        Path archive;
-        try (Stream<Path> caches = Files.list(folder.resolve("cache"))) {
-            archive = Files.writeString(caches.findFirst().orElseThrow().resolve("client.jsa"), "");
-        }
-        assertThat(startWithPath(pathWithJdk(), Map.of(), "list")).doesNotContain("SharedArchiveFile");
-
-        Files.setLastModifiedTime(archive, FileTime.fromMillis(0));
-
-        assertThat(startWithPath(pathWithJdk(), Map.of(), "list")).contains("SharedArchiveFile");
     }
 
     @Test

@@ -47,7 +47,10 @@ class DemoGuidesIT {
 
     @BeforeAll
     void startDemo() throws Exception {
-        demo = ProcessLauncher.of(BIN + "/attune", "demo", "--no-tour").start();
+        environment.put("ATTUNE_WAIT_FOR_CACHE", "1");
+        demo = ProcessLauncher.of(BIN + "/attune", "demo", "--no-tour")
+                .environment(environment)
+                .start();
         server = demo.awaitValue("Console: ", TIMEOUT).replace("/console/", "");
         ann = demo.awaitValue("Token of ann (administrator): ", TIMEOUT);
         bob = demo.awaitValue("Token of bob (publisher): ", TIMEOUT);

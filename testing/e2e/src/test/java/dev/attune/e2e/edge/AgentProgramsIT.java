@@ -491,7 +491,7 @@ final class AgentProgramsIT {
         String path = "export PATH=$(ls -d /usr/lib/postgresql/*/bin | tail -1):$PATH; ";
         return ProcessLauncher.of("/usr/sbin/runuser", "-u", "postgres", "--", "sh", "-c", path + script)
                 .environment(Map.of("ATTUNE_ENDPOINTS", cluster.endpoints().get(0), "ATTUNE_TOKEN", cluster.token()))
-                .environment("ATTUNE_CACHE", home.resolve("cache").toString())
+                .environment("ATTUNE_NO_CDS", "1")
                 .in(home)
                 .runOrFail()
                 .strip();

@@ -156,7 +156,7 @@ final class SmokeIT {
                 .cleanEnvironment()
                 .environment("HOME", directory.toString())
                 .environment("JAVA_HOME", System.getProperty("java.home"))
-                // Writing the CDS archives takes longer than these few starts save. PackagesIT covers them.
+                // Writing the AOT caches takes longer than these few starts save. PackagesIT covers them.
                 .environment("ATTUNE_NO_CDS", "1");
     }
 

@@ -31,6 +31,7 @@ client get prod/orders/application.properties | grep -x greeting=hello
 options='-XX:+UseG1GC -javaagent:application-agent.jar'
 JAVA_TOOL_OPTIONS=$options client exec prod/orders -- printenv JAVA_TOOL_OPTIONS | grep -xFe "$options"
 curl -fs http://10.78.0.2:7420/manual/ | cmp - /opt/attune/manual/index.html
+test -s /opt/attune/cds/*/client-*.aot
 test -f /usr/share/attune/deploy/files/reload-nginx.sh
 kill -TERM $!
 wait $!

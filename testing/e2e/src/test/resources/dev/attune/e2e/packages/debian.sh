@@ -7,6 +7,7 @@ if command -v systemd-analyze > /dev/null; then systemd-analyze verify "$unit" 2
 printf '#!/bin/sh\necho "$@" > /tmp/told\n' > /usr/local/bin/systemd-notify
 chmod +x /usr/local/bin/systemd-notify
 start=$(sed -n 's/^ExecStart=//p' "$unit")
+export ATTUNE_WAIT_FOR_CACHE=1
 runuser -u attune -- env NOTIFY_SOCKET=/run/none ATTUNE_CACHE=/var/cache/attune JAVA_HOME="$JAVA_HOME" $start > /tmp/log 2>&1 &
 until [ -s /tmp/told ]; do
   kill -0 $! || { cat /tmp/log; exit 1; }
@@ -19,7 +20,10 @@ export ATTUNE_TOKEN_FILE=/var/lib/attune/admin-token
 echo 'greeting=hello' | attune put prod/orders/application.properties
 attune get prod/orders/application.properties | grep -x greeting=hello
 curl -fs http://127.0.0.1:7420/manual/ | cmp - /usr/share/attune/manual/index.html
-ls /var/cache/attune | grep .
+test -s /var/cache/attune/*/server-*.aot
+# The JVM accepts the cache, and it holds the libraries that the build repacks.
+ATTUNE_JAVA_OPTS=-Xlog:class+load:file=/tmp/classes attune --help > /dev/null
+grep -F 'picocli.CommandLine source: shared' /tmp/classes
 
 pkill -TERM -u attune java
 wait $!

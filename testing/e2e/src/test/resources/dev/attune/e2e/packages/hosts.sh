@@ -7,7 +7,7 @@ awk '/^## / { step = sprintf("/tmp/steps/%02d %s", ++count, substr($0, 4)) }
 exec < /dev/null
 
 sudo() { "$@"; }
-# CDS archives and the optimizing compiler would cost these short-lived nodes more than they save; debian.sh covers both.
+# AOT caches and the optimizing compiler would cost these short-lived nodes more than they save; debian.sh covers both.
 ssh() {
   nsenter --net="/tmp/$1/net" chroot "/tmp/$1/root" \
     env -i PATH="$PATH" HOME=/root ATTUNE_NO_CDS=1 ATTUNE_JAVA_OPTS=-XX:TieredStopAtLevel=1 bash -c "umask 022; ${*:2}"

@@ -9,7 +9,7 @@ import java.util.Set;
  *
  * @param name by which it is chosen
  * @param nodes of the cluster it runs on; several cells share a cluster
- * @param count concurrent calls, watchers or files; 0 where it does not apply
+ * @param count concurrent calls or watchers; 0 where it does not apply
  */
 record Cell(String name, Kind kind, int nodes, int count) {
     enum Kind {
@@ -21,7 +21,6 @@ record Cell(String name, Kind kind, int nodes, int count) {
         CONFIG_WRITES,
         CONFIG_READS,
         CONFIG_PROPAGATION,
-        APPLY,
         WRITES,
         READS,
         PROPAGATION,
@@ -53,7 +52,6 @@ record Cell(String name, Kind kind, int nodes, int count) {
         cells.add(new Cell("config-writes-64", Kind.CONFIG_WRITES, 1, 64));
         cells.add(new Cell("config-reads-64", Kind.CONFIG_READS, 1, 64));
         cells.add(new Cell("config-propagation", Kind.CONFIG_PROPAGATION, 1, 1));
-        cells.add(new Cell("apply-1000", Kind.APPLY, 1, 1_000));
         return cells;
     }
 

@@ -2,7 +2,6 @@ package dev.attune.bench;
 
 import dev.attune.harness.rest.RestClient;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +28,6 @@ final class CellRunner {
 
     private final Contender contender;
     private final ContenderCluster cluster;
-    private final Path launcher;
     private final Results results;
     private final int seconds;
     private final int warmUpSeconds;
@@ -37,20 +35,11 @@ final class CellRunner {
     private boolean warm;
     // Each is null until a cell needs it.
     private @Nullable ApplicationLoad applications;
-    private @Nullable ApplyLoad apply;
     private @Nullable WatcherGroup idleWatchers;
 
-    /** @param launcher the {@code bin/attune} that runs commands, if the contender is Attune */
-    CellRunner(
-            Contender contender,
-            ContenderCluster cluster,
-            Path launcher,
-            Results results,
-            int seconds,
-            int warmUpSeconds) {
+    CellRunner(Contender contender, ContenderCluster cluster, Results results, int seconds, int warmUpSeconds) {
         this.contender = contender;
         this.cluster = cluster;
-        this.launcher = launcher;
         this.results = results;
         this.seconds = seconds;
         this.warmUpSeconds = warmUpSeconds;
@@ -107,9 +96,6 @@ final class CellRunner {
             case CONFIG_PROPAGATION -> {
                 var unused = findApplications().timePropagation(WARM_PROPAGATION_SECONDS);
             }
-            case APPLY -> {
-                double unused = findApply(cell).timeNewFiles();
-            }
             default -> {}
         }
     }
@@ -124,14 +110,6 @@ final class CellRunner {
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         if (idleWatchers == null) idleWatchers = WatcherGroup.connect(cluster, cell.count());
         return idleWatchers;
-    }
-
-    private ApplyLoad findApply(Cell cell) throws IOException {
-        String token = ((Contender.Attune) contender).token();
-        if (apply == null)
-            apply = new ApplyLoad(
-                    cluster.endpoints().get(0), token, launcher.toString(), cluster.directory(), cell.count());
-        return apply;
     }
 
     /** Restarts the leader that the previous round killed. */
@@ -166,7 +144,6 @@ final class CellRunner {
                         cell,
                         "(p50 ms)",
                         RoundStatistics.percentile(findApplications().timePropagation(seconds), 50));
-            case APPLY -> add(cell, "(s)", findApply(cell).timeNewFiles());
             case WRITES -> add(cell, "(/s)", ClosedLoopLoad.writes(peer, cell.count(), seconds));
             case READS -> add(cell, "(/s)", ClosedLoopLoad.reads(peer, cell.count(), seconds));
             case PROPAGATION -> {

@@ -13,8 +13,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         showDefaultValues = true,
         description = {
-            "Compares this checkout's distribution with an earlier build, in about five minutes: publishing,"
-                    + " attune apply, and reads through the Apollo, Nacos and etcd APIs.",
+            "Compares this checkout's distribution with an earlier build, in about five minutes: publishing"
+                    + " and reads through the Apollo, Nacos and etcd APIs.",
             "The last column is this build divided by the earlier one, with the range of the rounds."
                     + " Compare writes by their CPU time, which varies less than their rate."
                     + " Exits with code 1 if a measurement failed."
@@ -51,7 +51,7 @@ public final class CompareBuilds implements Callable<Integer> {
     public Integer call() {
         int writes = SideBySide.run(
                 "--reuse",
-                "--only=releases-64,apply-1000" + (voting ? ",config-writes-64" : ""),
+                "--only=releases-64" + (voting ? ",config-writes-64" : ""),
                 "--systems=attune,attune-earlier",
                 "--earlier=" + earlier,
                 "--rounds=" + rounds,

@@ -42,7 +42,7 @@ interface Contender {
 
     /** Returns whether the system takes part in this kind of measurement. */
     default boolean supports(Cell.Kind kind) {
-        return kind != Cell.Kind.APPLY;
+        return true;
     }
 
     /** Returns whether the node at this address is the leader. */
@@ -68,7 +68,8 @@ interface Contender {
 
         /** As users start it. */
         static Attune launched(String name, Path launcher, List<String> options, Path work) throws IOException {
-            List<String> server = new ArrayList<>(List.of("bash", launcher.toString(), "server"));
+            List<String> server =
+                    new ArrayList<>(List.of("env", "ATTUNE_WAIT_FOR_CACHE=1", "bash", launcher.toString(), "server"));
             server.addAll(options);
             return of(name, server, work);
         }
@@ -135,11 +136,6 @@ interface Contender {
         @Override
         public Peer connectForConfig(List<String> endpoints) {
             return new AttuneConfigPeer(endpoints, token);
-        }
-
-        @Override
-        public boolean supports(Cell.Kind kind) {
-            return true;
         }
     }
 

@@ -36,7 +36,6 @@ import picocli.CommandLine.Option;
             "  releases-3node-64, config-writes-3node-64: the same two on three nodes",
             "  config-reads-64     64 callers read those files from the server",
             "  config-propagation  the time from a request to the last of those instances",
-            "  apply-1000          attune apply of 1,000 new files with imports",
             "  idle-cpu            the CPU time of one node without clients",
             "  idle-watchers-1000  the CPU time of three nodes with 1,000 idle watchers",
             "  keys-1000000        the heap per key and the write rate with a million keys"
@@ -176,7 +175,7 @@ public final class SideBySide implements Callable<Integer> {
     }
 
     private CellRunner createRunner(Contender contender, ContenderCluster cluster, Results results) {
-        return new CellRunner(contender, cluster, findLauncher(contender.name()), results, seconds, warmUpSeconds);
+        return new CellRunner(contender, cluster, results, seconds, warmUpSeconds);
     }
 
     private void runOnNewClusters(List<Contender> contenders, List<Cell> cells, Path work, Results results)

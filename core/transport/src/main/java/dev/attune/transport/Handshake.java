@@ -14,6 +14,9 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 
 /** Creates and verifies the hello frames that both sides exchange before any other traffic. */
 final class Handshake {
+    /** The time for TCP, TLS and the hello. They take three round trips, and longer on a host that is short of CPU time. */
+    static final long MILLIS_MAX = 5_000;
+
     static final int PROTOCOL = 1;
     private static final int SAN_DNS_NAME = 2;
 

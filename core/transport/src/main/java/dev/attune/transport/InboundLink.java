@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The accepting end of a connection, which serves a peer's requests. Runs on the connection's event loop. */
 final class InboundLink extends SimpleChannelInboundHandler<Frame> {
-    private static final long HELLO_MILLIS_MAX = 1000;
-
     private final NettyPeerTransport transport;
     private final PeerOptions options;
     private final Handshake handshake;
@@ -42,7 +40,7 @@ final class InboundLink extends SimpleChannelInboundHandler<Frame> {
     @Override
     public void channelActive(ChannelHandlerContext context) {
         helloDeadline = context.executor()
-                .schedule(() -> closeUnlessKnown(context.channel()), HELLO_MILLIS_MAX, TimeUnit.MILLISECONDS);
+                .schedule(() -> closeUnlessKnown(context.channel()), Handshake.MILLIS_MAX, TimeUnit.MILLISECONDS);
     }
 
     private void closeUnlessKnown(Channel channel) {

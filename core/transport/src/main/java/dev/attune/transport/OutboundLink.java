@@ -30,12 +30,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Callers only enqueue frames. Everything else runs on one event loop, so frames are sent in queue order, and all
  * waiting frames are flushed together. The connection is opened when there is something to send. After a failed
- * attempt, frames are refused until a jittered backoff has passed.
+ * attempt, frames are refused until a jittered backoff has passed. They wait for a second at most, because the peer may be frozen; a
+ * slow handshake goes on without them.
  */
 final class OutboundLink {
     private static final long BACKOFF_MILLIS_MIN = 50;
     private static final long BACKOFF_MILLIS_MAX = 1000;
-    private static final long CONNECT_MILLIS_MAX = 1000;
+    private static final long WAIT_MILLIS_MAX = 1000;
     // No member serves service 0, so every member responds at once with an error.
     private static final Frame PING_FRAME =
             Frame.newBuilder().setRequest(Request.newBuilder().setService(0)).build();
@@ -56,6 +57,8 @@ final class OutboundLink {
     // Whether the current attempt has reached a node of another cluster.
     private boolean foreign;
     private @Nullable Channel connecting;
+    // Whether the current attempt has outlasted the time that frames wait for it.
+    private boolean slow;
     private @Nullable Channel channel;
     private IdleLinkDetector idleDetector = new IdleLinkDetector(System.nanoTime());
     private long retryAtNanos = System.nanoTime();
@@ -97,6 +100,7 @@ final class OutboundLink {
             return;
         }
         if (closed) failQueued("the transport is closed");
+        else if (slow) failQueued("member " + to + " cannot be reached");
         else if (lookingUp || connecting != null) holdQueued();
         else if (System.nanoTime() - retryAtNanos < 0) failQueued("member " + to + " cannot be reached");
         else {
@@ -156,20 +160,37 @@ final class OutboundLink {
         FrameDecoder decoder = new FrameDecoder(false);
         ChannelFuture attempt = transport.connect(loop, address, new Listener(), decoder, new Reader(decoder));
         connecting = attempt.channel();
-        // Covers connection, TLS and hello.
+        var wait = loop.schedule(
+                () -> {
+                    if (connecting == attempt.channel()) stopWaiting(attempt);
+                },
+                WAIT_MILLIS_MAX,
+                TimeUnit.MILLISECONDS);
         var deadline = loop.schedule(
                 () -> {
                     if (connecting == attempt.channel()) attempt.channel().close();
                 },
-                CONNECT_MILLIS_MAX,
+                Handshake.MILLIS_MAX,
                 TimeUnit.MILLISECONDS);
         attempt.channel().closeFuture().addListener(done -> {
+            wait.cancel(false);
             deadline.cancel(false);
             disconnected(attempt.channel());
         });
     }
 
+    private void stopWaiting(ChannelFuture attempt) {
+        if (attempt.isSuccess()) {
+            slow = true;
+            failAll("the connection to member " + to + " could not be made");
+        } else {
+            // A new attempt ends an outage sooner than TCP's growing retransmission intervals.
+            attempt.channel().close();
+        }
+    }
+
     private void established(Channel open) {
+        slow = false;
         connecting = null;
         channel = open;
         transport.foreignNodes().recordAttempt(to, false);
@@ -192,9 +213,14 @@ final class OutboundLink {
     private void broken(String reason) {
         transport.foreignNodes().recordAttempt(to, foreign);
         foreign = false;
+        slow = false;
         long wait = backoffMillis / 2 + ThreadLocalRandom.current().nextLong(backoffMillis / 2 + 1);
         retryAtNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(wait);
         backoffMillis = Math.min(BACKOFF_MILLIS_MAX, backoffMillis * 2);
+        failAll(reason);
+    }
+
+    private void failAll(String reason) {
         for (OutboundCall call = held.poll(); call != null; call = held.poll()) {
             queued.remove(call.bytes);
             call.fail(reason);

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +24,7 @@ public final class LoopbackProxy implements Closeable {
     private final List<Pipe> pipes = new CopyOnWriteArrayList<>();
     private final AtomicLong carried = new AtomicLong();
     private volatile long nanosForEachByte;
+    private volatile long delayNanos;
     private volatile boolean closed;
 
     /** One connection. */
@@ -67,6 +69,11 @@ public final class LoopbackProxy implements Closeable {
         nanosForEachByte = TimeUnit.SECONDS.toNanos(1) / bytesASecond;
     }
 
+    /** Delays each piece of data by this time, in both directions. */
+    void delay(Duration oneWay) {
+        delayNanos = oneWay.toNanos();
+    }
+
     private static void run(Runnable work) {
         Thread thread = new Thread(work, "loopback-proxy");
         thread.setDaemon(true);
@@ -95,6 +102,8 @@ public final class LoopbackProxy implements Closeable {
             byte[] bytes = new byte[PIECE_BYTES];
             for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
                 if (pipe.silent) continue;
+                long due = System.nanoTime() + delayNanos;
+                while (System.nanoTime() - due < 0) LockSupport.parkNanos(due - System.nanoTime());
                 long free = System.nanoTime() + count * nanosForEachByte;
                 out.write(bytes, 0, count);
                 carried.addAndGet(count);

@@ -138,7 +138,7 @@ final class NettyPeerTransportTest extends TransportContract {
         assertThat(closesAfter(hello(2, "test", "b", "a"))).isTrue();
         assertThat(closesAfter(hello(1, "test", "b", "c"))).isTrue();
         assertThat(closesAfter(hello(1, "test", "B!", "a"))).isTrue();
-        assertThat(closesAfter(hello(1, "test", "b", "a"), Duration.ofSeconds(2)))
+        assertThat(closesAfter(hello(1, "test", "b", "a"), Duration.ofMillis(Handshake.MILLIS_MAX + 1_000)))
                 .isFalse();
     }
 

@@ -36,6 +36,25 @@ final class PeerTlsTest {
     }
 
     @Test
+    void handshakeOfSeconds_servesALaterCall() throws Exception {
+        PeerTls ofA = issue("a", "a", true);
+        PeerTls ofB = issue("b", "b", true);
+        NettyPeerTransport a = peers.start(A, options -> options.withTls(ofA));
+        a.serve(1, (from, message) -> CompletableFuture.completedFuture(message));
+        try (LoopbackProxy line = new LoopbackProxy(a.listening())) {
+            line.delay(Duration.ofMillis(400));
+            peers.redirect(A, line.address());
+            NettyPeerTransport b = peers.start(B, options -> options.withTls(ofB));
+
+            await(
+                    "b reaches a",
+                    () -> b.call(A, 1, new byte[1], Duration.ofSeconds(10))
+                            .handle((response, failure) -> failure == null)
+                            .join());
+        }
+    }
+
+    @Test
     void onlyTrustedCertificatesThatNameTheirMember_areLetIn() throws Exception {
         PeerTls ofA = issue("a", "a", true);
         PeerTls ofB = issue("b", "b", true);
@@ -98,7 +117,7 @@ final class PeerTlsTest {
         return new PeerTls(issued.authority(), issued.key(), authority);
     }
 
-    /** On a busy machine, a handshake can outlast the connection timeout. */
+    /** On a busy machine, a handshake can outlast the wait of a call. */
     private void awaitAccepted(PeerTls tls) {
         await("b reaches a", () -> reaches(peers.start(B, options -> options.withTls(tls))));
     }

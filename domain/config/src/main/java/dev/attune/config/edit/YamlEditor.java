@@ -3,6 +3,7 @@ package dev.attune.config.edit;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.YamlScalar;
+import dev.attune.config.format.YamlText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,6 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
-import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /** Edits YAML, and keeps anchors, tags and the style of quotes. It scans events, because only they locate an alias. */
@@ -61,7 +61,7 @@ final class YamlEditor extends KeyEditor {
         syntax = new InlineSyntax(text, name -> spellName(name) + ": ");
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
-        parser = new ParserImpl(new StreamReader(text), options);
+        parser = new ParserImpl(new YamlText(text), options);
         try {
             while (!parser.checkEvent(Event.ID.StreamEnd) && !(parser.peekEvent() instanceof NodeEvent))
                 parser.getEvent();

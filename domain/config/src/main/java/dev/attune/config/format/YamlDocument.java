@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -28,7 +27,6 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.parser.ParserImpl;
-import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
@@ -180,8 +178,7 @@ final class YamlDocument {
     private static List<Root> compose(String text, LoaderOptions options, ParseLimits limits) {
         try {
             // Bypasses SnakeYAML's loader, which sets up classes and regular expressions for constructing objects.
-            YamlStarts parser =
-                    new YamlStarts(new ParserImpl(new StreamReader(new StringReader(text)), options), text, limits);
+            YamlStarts parser = new YamlStarts(new ParserImpl(new YamlText(text), options), text, limits);
             Composer composer = new CompactComposer(parser, options);
             List<Root> roots = new ArrayList<>();
             while (composer.checkNode()) {
@@ -291,10 +288,8 @@ final class YamlDocument {
         return end < 0 ? text : text.substring(0, end);
     }
 
-    /** Halves the memory of a scalar: it retains no comment lists, no end position and no copy of the surrounding text. */
+    /** Halves the memory of a scalar: it retains no comment lists and no end position. */
     private static final class CompactComposer extends Composer {
-        private static final int[] NO_TEXT = {};
-
         CompactComposer(YamlStarts parser, LoaderOptions options) {
             super(parser, TAGS, options);
         }
@@ -302,8 +297,7 @@ final class YamlDocument {
         @Override
         protected Node composeScalarNode(String anchor, List<CommentLine> comments) {
             ScalarNode node = (ScalarNode) super.composeScalarNode(anchor, comments);
-            Mark at = node.getStartMark();
-            Mark start = new Mark(at.getName(), at.getIndex(), at.getLine(), at.getColumn(), NO_TEXT, 0);
+            Mark start = node.getStartMark();
             return new ScalarNode(node.getTag(), node.getValue(), start, start, node.getScalarStyle());
         }
     }

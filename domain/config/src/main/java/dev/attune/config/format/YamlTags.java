@@ -15,7 +15,6 @@ import org.yaml.snakeyaml.nodes.NodeId;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
-import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
@@ -46,7 +45,7 @@ public final class YamlTags {
             return Optional.empty();
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
-        Parser parser = new ParserImpl(new StreamReader(text), options);
+        Parser parser = new ParserImpl(new YamlText(text), options);
         Map<String, InvalidTag> emptyAnchors = new LinkedHashMap<>();
         while (!parser.checkEvent(Event.ID.StreamEnd)) {
             Event event = parser.getEvent();

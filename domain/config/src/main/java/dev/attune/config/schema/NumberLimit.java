@@ -5,11 +5,15 @@ import com.networknt.schema.JsonSchemaException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Refuses numbers with huge exponents. The schema library writes out all their digits to compare or divide them. */
+/** Refuses numbers with too many digits or huge exponents. The schema library takes quadratic time to read, compare or divide them. */
 final class NumberLimit {
     /** Above the range of a double. */
     static final int EXPONENT_MAX = 400;
 
+    // The limit of the JSON and TOML parsers. The other formats keep longer numbers as text.
+    private static final int DIGITS_MAX = 1000;
+
+    private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9.]++(?:[eE][+-]?[0-9]++)?");
     private static final Pattern SCIENTIFIC = Pattern.compile("[+-]?[0-9.]++[eE][+-]?([0-9]++)");
 
     private NumberLimit() {}
@@ -23,7 +27,13 @@ final class NumberLimit {
         tree.forEach(NumberLimit::check);
     }
 
-    /** Checks a string that may be read as a number. */
+    /** Checks the length of a string that may be read as a number. */
+    static void checkDigits(String text) {
+        if (text.length() > DIGITS_MAX && NUMBER.matcher(text).matches())
+            throw new JsonSchemaException("a number is longer than " + DIGITS_MAX + " characters");
+    }
+
+    /** Checks the exponent of a string that may be read as a number. */
     static void checkText(String text) {
         Matcher number = SCIENTIFIC.matcher(text);
         if (number.matches()) checkExponent(Double.parseDouble(number.group(1)));

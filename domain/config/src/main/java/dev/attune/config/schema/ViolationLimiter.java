@@ -81,6 +81,9 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
             Set.of("not", "contains", "minContains", "maxContains", "dependencies", "const", "oneOf");
     // The keywords that write out the digits of numbers.
     private static final Set<String> EXPANDING = Set.of("enum", "multipleOf");
+    // The keywords that read a string as a number.
+    private static final Set<String> NUMERIC =
+            Set.of("minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf");
     // The formats that backtrack, or expand the value. Their work counts as quadratic.
     private static final Set<String> COSTLY_FORMATS =
             Set.of("email", "idn-email", "idn-hostname", "style", "utc-millisec");
@@ -140,6 +143,7 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
     @Override
     public Set<ValidationMessage> validate(
             ExecutionContext context, JsonNode node, JsonNode root, JsonNodePath location) {
+        if (node.isTextual() && NUMERIC.contains(getKeyword())) NumberLimit.checkDigits(node.textValue());
         if (EXPANDING.contains(getKeyword())) checkNumbers(context, node);
         if (target instanceof FormatValidator format
                 && COSTLY_FORMATS.contains(format.getSchemaNode().asText())) {

@@ -12,6 +12,7 @@ import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.model.Bytes;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,6 +26,33 @@ final class FileSchemaTest {
     private static final String SCHEMA = "{\"type\":\"object\",\"required\":[\"pool\"],\"properties\":{\"pool\":{"
             + "\"type\":\"object\",\"properties\":{\"size\":{\"type\":\"integer\",\"minimum\":1,\"maximum\":100},"
             + "\"name\":{\"type\":\"string\",\"pattern\":\"^[a-z]+$\"}}}}}";
+
+    @ParameterizedTest
+    @ValueSource(strings = {"minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf"})
+    void numberWithTooManyDigits_isRefusedInEveryFormat(String keyword) {
+        FileSchema schema = schema("{\"properties\":{\"a\":{\"" + keyword + "\":9}}}");
+        Map<String, String> formats = Map.of(
+                "a.properties", "a=%s",
+                "a.xml", "<c><a>%s</a></c>",
+                "a.yaml", "a: %s",
+                "b.yaml", "a: !!int %s",
+                "a.json", "{\"a\":%s}",
+                "a.toml", "a = %s");
+        for (String number : List.of("7".repeat(1_001), "-7." + "7".repeat(2_000) + "e1"))
+            formats.forEach((name, form) -> assertThatThrownBy(
+                            () -> schema.check(Document.read(name, Bytes.utf8(form.formatted(number)))), name)
+                    .isInstanceOf(InvalidDocumentException.class)
+                    .hasMessageContaining("1000"));
+    }
+
+    @Test
+    void longDigits_areTextUnlessTheSchemaComputesWithThem() {
+        FileSchema schema = schema("{\"properties\":{\"a\":{\"type\":\"string\"},\"b\":{\"minimum\":9}}}");
+        Document file =
+                Document.read("a.properties", Bytes.utf8("a=" + "7".repeat(5_000) + "\nb=" + "7".repeat(1_000)));
+
+        assertThatCode(() -> schema.check(file)).doesNotThrowAnyException();
+    }
 
     @Test
     void sameContentInEveryFormat_fitsOrFailsAlike() {

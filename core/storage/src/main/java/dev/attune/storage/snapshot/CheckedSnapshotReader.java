@@ -112,7 +112,7 @@ public final class CheckedSnapshotReader extends InputStream {
             filled = length;
             return true;
         } catch (EOFException e) {
-            throw damaged("it ends after chunk " + (number - 1) + " without a manifest");
+            throw damaged("it is truncated");
         }
     }
 

@@ -108,6 +108,9 @@ public final class CanaryRule {
     }
 
     String reason() {
+        // The guards would blame the application for the metrics that only the former leader had.
+        if (look == null && !log.isReporting() && review.stage().verdict() == Verdict.INCONCLUSIVE)
+            return "the leader is new, and has received no metrics yet";
         return review.stage().reason();
     }
 

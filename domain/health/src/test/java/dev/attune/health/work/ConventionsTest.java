@@ -129,6 +129,29 @@ final class ConventionsTest {
                 now());
     }
 
+    @Test
+    void newLeaderWithoutMetrics_doesNotBlameTheApplication() {
+        var evidence = new StageEvidence(List.of(), new StageEvidence.Canaries(1, 1, 0, 0), List.of(), 180_000, "");
+        var fleet = new ConnectedInstances(new TreeMap<>(Map.of("i0", ComparisonSide.CANARY)));
+        var analysis =
+                new StageAnalysis(store, fleet, new StageReadings.Change(now(), now()), Disturbances.NONE, now());
+        var review = analysis.review(
+                StageEvaluator.DEFAULT,
+                CanaryJudge.GUARDS,
+                evidence,
+                Map.of(),
+                analysis.readFleetHistory(),
+                CanaryCondition.UNKNOWN);
+
+        for (boolean hasHistory : List.of(false, true)) {
+            var stage = new CanaryJudge.Stage(Set.of("i0"), log.step(), hasHistory, true, false);
+            var decision = new CanaryJudge(log, log.step()).decide(review, log, stage);
+
+            assertThat(decision.result()).isEqualTo(Judgement.NOT_JUDGED);
+            assertThat(decision.reason()).contains(hasHistory ? "Actuator" : "the leader is new");
+        }
+    }
+
     private void passStep(Consumer<String> canary, Consumer<String> other) {
         canary.accept("i0");
         other.accept("i1");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -35,6 +36,10 @@ final class OtlpJson {
             if (in.nextToken() != JsonToken.START_OBJECT) throw malformed(null);
             message(in, into);
             if (in.nextToken() != null) throw malformed(null);
+        } catch (StreamConstraintsException e) {
+            // The rest of the message names a method of the library.
+            String limit = e.getOriginalMessage().replaceFirst(", from `.*`", "");
+            throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "body: " + limit, e);
         } catch (IOException | NumberFormatException e) {
             throw malformed(e);
         }

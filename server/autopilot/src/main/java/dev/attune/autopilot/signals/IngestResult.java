@@ -3,9 +3,9 @@ package dev.attune.autopilot.signals;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import dev.attune.signals.series.SampleOutcome;
+import dev.attune.signals.series.SignalLimits;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -49,16 +49,33 @@ public record IngestResult(Map<SampleOutcome, Long> measurements, long lines, lo
         measurements.forEach((outcome, count) -> {
             if (outcome == SampleOutcome.KEPT || outcome == SampleOutcome.DISCOVERED || count == 0) return;
             if (!why.isEmpty()) why.append(", ");
-            why.append(count)
-                    .append(' ')
-                    .append(outcome.name().toLowerCase(Locale.ROOT).replace('_', ' '));
-            if (outcome == SampleOutcome.MEMORY_BUDGET)
-                why.append(" (the leader's memory for metrics is full; raise ATTUNE_HEAP or send fewer series)");
-            if (outcome == SampleOutcome.APPLICATION_LIMIT)
-                why.append(" (the leader holds the metrics of " + LeaderSignalStore.APPLICATIONS_MAX
-                        + " applications already)");
+            why.append(count).append(' ').append(describe(outcome));
         });
         return why.toString();
+    }
+
+    private static String describe(SampleOutcome outcome) {
+        return switch (outcome) {
+            case KEPT, DISCOVERED -> "accepted";
+            case FOREIGN -> "sent with the token of another application";
+            case NO_INSTANCE -> "without an instance";
+            case FUTURE -> "with a timestamp in the future";
+            case TOO_OLD -> "too old";
+            case LATE -> "too late";
+            case DUPLICATE -> "not newer than the previous sample";
+            case NOT_FINITE -> "not finite, or a negative count";
+            case IMPLAUSIBLE -> "outside the plausible range";
+            case SERIES_BUDGET -> "over the application's limit of series";
+            case LABEL_BUDGET ->
+                "with over " + SignalLimits.DEFAULT.labelsMax() + " labels, a name or value over "
+                        + SignalLimits.DEFAULT.labelBytesMax() + " bytes, or the label cohort or instance";
+            case KIND -> "of another type than their series";
+            case MEMORY_BUDGET ->
+                "dropped (the leader's memory for metrics is full; raise ATTUNE_HEAP or send fewer series)";
+            case APPLICATION_LIMIT ->
+                "dropped (the leader holds the metrics of " + LeaderSignalStore.APPLICATIONS_MAX
+                        + " applications already)";
+        };
     }
 
     byte[] encode() {

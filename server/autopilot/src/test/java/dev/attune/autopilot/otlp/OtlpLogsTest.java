@@ -1,6 +1,7 @@
 package dev.attune.autopilot.otlp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.access.FilePermissions;
 import dev.attune.access.Grant;
@@ -34,6 +35,12 @@ final class OtlpLogsTest {
         ParsedExport received = OtlpLogs.read(request.build(), new OtlpResourceMapper(ORDERS, "prod"));
         assertThat(received.reasons()).isEmpty();
         return received.batches.get(0).lines().get(0);
+    }
+
+    @Test
+    void stringOverTheLimit_isRefusedWithThatLimit() {
+        assertThatThrownBy(() -> line("{\"body\":{\"stringValue\":\"" + "x".repeat(1_100_000) + "\"}}"))
+                .hasMessageEndingWith("exceeds the maximum allowed (1048576)");
     }
 
     @Test

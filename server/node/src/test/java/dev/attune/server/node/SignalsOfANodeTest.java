@@ -214,7 +214,7 @@ final class SignalsOfANodeTest {
         assertThat(future.statusCode()).isEqualTo(200);
         JsonNode partial = Json.tree(Bytes.wrap(future.body())).path("partialSuccess");
         assertThat(partial.path("rejectedDataPoints").asText()).isEqualTo("1");
-        assertThat(partial.path("errorMessage").asText()).contains("1 future");
+        assertThat(partial.path("errorMessage").asText()).contains("1 with a timestamp in the future");
 
         assertThat(post("/v1/metrics", administrator, "{".getBytes(StandardCharsets.UTF_8), JSON)
                         .statusCode())

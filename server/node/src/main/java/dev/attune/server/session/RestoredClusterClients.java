@@ -27,9 +27,10 @@ public final class RestoredClusterClients {
     private final LongSupplier nanoClock;
     private final Map<String, Streak> hosts = new ConcurrentHashMap<>();
 
-    private record Streak(int sessions, long lastNanos) {
-        boolean isOver(long now) {
-            return now - lastNanos > PAUSE_NANOS_MAX;
+    /** A streak ends with a pause, or with the acceptance of the restore. */
+    private record Streak(int sessions, long lastNanos, boolean accepted) {
+        boolean isOver(long now, boolean acceptedNow) {
+            return now - lastNanos > PAUSE_NANOS_MAX || accepted != acceptedNow;
         }
     }
 
@@ -49,16 +50,19 @@ public final class RestoredClusterClients {
         if (read(RestoreService.PREDECESSORS).isEmpty()) return;
         long now = nanoClock.getAsLong();
         if (hosts.size() >= HOSTS_MAX && !hosts.containsKey(host)) return;
-        hosts.compute(
-                host,
-                (same, streak) -> new Streak(
-                        streak == null || streak.isOver(now) ? 1 : Math.min(SESSIONS_MIN, streak.sessions + 1), now));
+        boolean accepted = isAccepted();
+        hosts.compute(host, (_, streak) -> {
+            int earlier = streak == null || streak.isOver(now, accepted) ? 0 : streak.sessions;
+            return new Streak(Math.min(SESSIONS_MIN, earlier + 1), now, accepted);
+        });
     }
 
     /** Returns the number of hosts that refused this cluster in the last 30 seconds. */
     public int countRefusingHosts() {
+        if (hosts.isEmpty()) return 0;
+        boolean accepted = isAccepted();
         long now = nanoClock.getAsLong();
-        hosts.values().removeIf(streak -> streak.isOver(now));
+        hosts.values().removeIf(streak -> streak.isOver(now, accepted));
         return (int) hosts.values().stream()
                 .filter(streak -> streak.sessions >= SESSIONS_MIN)
                 .count();
@@ -66,7 +70,11 @@ public final class RestoredClusterClients {
 
     /** Works like {@link #countRefusingHosts}, but returns 0 as soon as the restore is accepted. */
     public int countAwaitingAcceptance() {
-        return hosts.isEmpty() || read(RestoreService.ACCEPTED).isPresent() ? 0 : countRefusingHosts();
+        return hosts.isEmpty() || isAccepted() ? 0 : countRefusingHosts();
+    }
+
+    private boolean isAccepted() {
+        return read(RestoreService.ACCEPTED).isPresent();
     }
 
     private Optional<String> read(Bytes key) {

@@ -153,6 +153,7 @@ final class OperatorRecoveryTest {
 
                 assertThat(attune("cluster accept-restore")).startsWith("0 ");
                 await().atMost(TIMEOUT).until(() -> heard.contains("backup"));
+                assertThat(attune("cluster doctor")).doesNotContain("accept-restore");
                 assertThat(attune("put " + FILE + " --text v=next"))
                         .startsWith("0 ")
                         .doesNotContain("restored cluster");

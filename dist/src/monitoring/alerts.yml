@@ -65,7 +65,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} is almost full."
-          description: "Give it more space, or run attune cluster compact."
+          description: "Give it more space. attune cluster doctor names the commands that free some."
       - alert: AttuneHeapFull
         expr: >-
           min_over_time(attune_heap_used_bytes[30m]) / attune_heap_max_bytes > 0.8

@@ -2508,6 +2508,8 @@ export interface components {
             size: number;
         };
         RetentionResponse: {
+            /** @description The value of from for the next request; absent at the end. */
+            next?: string;
             /** Format: int32 */
             removed: number;
         };

@@ -111,7 +111,7 @@ public final class Problems {
             case OVERLOADED -> "Wait as Retry-After says and repeat; nothing was applied.";
             case OUTCOME_UNKNOWN ->
                 "Read the state to see whether it was applied; repeat only with the same Attune-Request-Id.";
-            case NO_SPACE -> "Deleting keys and compacting gives room too; then repeat.";
+            case NO_SPACE -> "Add or free space, then retry; nothing was applied.";
             case FAILED_PRECONDITION -> "Resolve the cause that this message names; until then a retry fails too.";
             case ALREADY_APPLIED -> "Nothing to do: the request took effect earlier. Read the state for its result.";
             case INTERNAL -> "Look in the server's log.";

@@ -192,7 +192,7 @@ final class WorkflowPermissionsTest {
         });
 
         matrix.row("BulkFileService.findExposed/4", Set.of(Verb.READ), by -> bulk.findExposed(by, FILE, "", true));
-        matrix.row("BulkFileService.retain/2", Set.of(Verb.ADMIN), by -> bulk.retain(by, "prod"));
+        matrix.row("BulkFileService.retain/4", Set.of(Verb.ADMIN), by -> bulk.retain(by, "prod", null, 0));
     }
 
     private void undo(UndoService undo) {

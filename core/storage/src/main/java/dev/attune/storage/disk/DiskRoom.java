@@ -61,6 +61,11 @@ public final class DiskRoom {
         return bytes() < reserveBytes;
     }
 
+    /** Returns whether the reserve can still take rollbacks and settings, and then deletes before space is {@link #scarce}. */
+    public boolean hasSpareReserve() {
+        return bytes() >= reserveBytes / 16 * 9;
+    }
+
     /**
      * Returns whether half of the reserve is used. Writes that can be deferred, such as entries from peers and
      * snapshots, must then be refused.
@@ -100,7 +105,7 @@ public final class DiskRoom {
     public String message() {
         return "the disk of " + directory.toAbsolutePath() + " is almost full: " + (bytes() >> 20)
                 + " MB are left, and the last " + (reserveBytes >> 20)
-                + " MB are kept free. Free space there, or give it more; all goes on by itself then";
+                + " MB are reserved. Writes resume when it has more space";
     }
 
     private long bytes() {

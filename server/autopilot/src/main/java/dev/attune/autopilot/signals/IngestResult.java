@@ -49,31 +49,31 @@ public record IngestResult(Map<SampleOutcome, Long> measurements, long lines, lo
         measurements.forEach((outcome, count) -> {
             if (outcome == SampleOutcome.KEPT || outcome == SampleOutcome.DISCOVERED || count == 0) return;
             if (!why.isEmpty()) why.append(", ");
-            why.append(count).append(' ').append(describe(outcome));
+            why.append(describe(outcome, count));
         });
         return why.toString();
     }
 
-    private static String describe(SampleOutcome outcome) {
+    private static String describe(SampleOutcome outcome, long count) {
         return switch (outcome) {
-            case KEPT, DISCOVERED -> "accepted";
-            case FOREIGN -> "sent with the token of another application";
-            case NO_INSTANCE -> "without an instance";
-            case FUTURE -> "with a timestamp in the future";
-            case TOO_OLD -> "too old";
-            case LATE -> "too late";
-            case DUPLICATE -> "not newer than the previous sample";
-            case NOT_FINITE -> "not finite, or a negative count";
-            case IMPLAUSIBLE -> "outside the plausible range";
-            case SERIES_BUDGET -> "over the application's limit of series";
+            case KEPT, DISCOVERED -> count + " accepted";
+            case FOREIGN -> count + " sent with the token of another application";
+            case NO_INSTANCE -> count + " without an instance";
+            case FUTURE -> count + " with a timestamp in the future";
+            case TOO_OLD -> count + " with too old a timestamp";
+            case LATE -> count + " that arrived too late";
+            case DUPLICATE -> count + " not newer than the previous sample";
+            case NOT_FINITE -> count + " not finite, or a negative count";
+            case IMPLAUSIBLE -> count + " outside the plausible range";
+            case SERIES_BUDGET -> count + " over the application's limit of series";
             case LABEL_BUDGET ->
-                "with over " + SignalLimits.DEFAULT.labelsMax() + " labels, a name or value over "
+                count + " with over " + SignalLimits.DEFAULT.labelsMax() + " labels, a name or value over "
                         + SignalLimits.DEFAULT.labelBytesMax() + " bytes, or the label cohort or instance";
-            case KIND -> "of another type than their series";
+            case KIND -> count + " of another type than their series";
             case MEMORY_BUDGET ->
-                "dropped (the leader's memory for metrics is full; raise ATTUNE_HEAP or send fewer series)";
+                count + " dropped (the leader's memory for metrics is full; raise ATTUNE_HEAP or send fewer series)";
             case APPLICATION_LIMIT ->
-                "dropped (the leader holds the metrics of " + LeaderSignalStore.APPLICATIONS_MAX
+                count + " dropped (the leader holds the metrics of " + LeaderSignalStore.APPLICATIONS_MAX
                         + " applications already)";
         };
     }

@@ -13,11 +13,10 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.server.membership.PeerCalls;
-import dev.attune.server.state.FullDiskRule;
-import dev.attune.server.state.FullHeapRule;
 import dev.attune.server.state.NodeThreads;
 import dev.attune.server.state.Quarantine;
 import dev.attune.server.state.ReplicaMonitor;
+import dev.attune.server.state.SpaceRule;
 import dev.attune.server.state.StateHost;
 import dev.attune.server.state.WatchLoop;
 import dev.attune.services.concurrent.Futures;
@@ -72,8 +71,7 @@ public final class ReplicatedKeyspace implements Keyspace {
 
     private final ScheduledExecutorService timer;
     private final Quarantine quarantine;
-    private final FullDiskRule room;
-    private final FullHeapRule heap;
+    private final SpaceRule space;
     private final ReplicaMonitor replica;
     private final SharedBarrier barrier;
     private final Histogram writeTimes = new Histogram();
@@ -81,7 +79,7 @@ public final class ReplicatedKeyspace implements Keyspace {
     private final ReadAdmission reads;
 
     /** The rules that may refuse a write before it is proposed. */
-    public record WriteRules(Quarantine quarantine, FullDiskRule room, FullHeapRule heap, ReplicaMonitor replica) {}
+    public record WriteRules(Quarantine quarantine, SpaceRule space, ReplicaMonitor replica) {}
 
     public ReplicatedKeyspace(
             StateHost host,
@@ -100,8 +98,7 @@ public final class ReplicatedKeyspace implements Keyspace {
 
         this.timer = threads.timer();
         this.quarantine = rules.quarantine();
-        this.room = rules.room();
-        this.heap = rules.heap();
+        this.space = rules.space();
         this.replica = rules.replica();
         this.admission = new WriteAdmission(IN_FLIGHT_MAX, host.memory().writes());
         this.reads = new ReadAdmission(host, host.memory(), readers);
@@ -250,8 +247,7 @@ public final class ReplicatedKeyspace implements Keyspace {
         // Validated again, so that no member can append a command that this one would have refused.
         Command decoded = CommandCodec.decode(command);
         check(decoded);
-        room.check(decoded);
-        heap.check(decoded);
+        space.check(decoded);
         return admit(decoded, command.length, MemoryBudget.READ_WEIGHT, () -> log.propose(command));
     }
 
@@ -393,8 +389,7 @@ public final class ReplicatedKeyspace implements Keyspace {
         private CompletableFuture<byte[]> once() {
             LogStatus status = host.leading() ? null : log.status();
             if (status == null || status.isLeader()) {
-                room.check(asked);
-                heap.check(asked);
+                space.check(asked);
                 return log.propose(command);
             }
             Optional<MemberId> leader = status.leader();

@@ -7,6 +7,7 @@ import dev.attune.api.access.TokenInfo;
 import dev.attune.api.cluster.MemberReport;
 import dev.attune.api.health.Finding;
 import dev.attune.api.health.Finding.Severity;
+import dev.attune.server.state.SpaceRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -171,7 +172,7 @@ public final class Diagnosis {
                     id,
                     id + " is " + behind + " changes behind.",
                     "If that does not shrink, look at its disk and its network.");
-        else if (isLearner(member) && !isReplica(member))
+        else if (isLearner(member) && !isReplica(member) && notReady.isEmpty())
             advice("learner", id, id + " has caught up and does not vote.", "attune cluster make-voter " + id);
         long free = requireNonNullElse(member.replica().diskFreeBytes(), 0L);
         if (Objects.equals(member.replica().diskFull(), true))
@@ -179,14 +180,14 @@ public final class Diagnosis {
                     "disk-full",
                     id,
                     id + " refuses writes, because its disk has only " + (free >> 20) + " MB left.",
-                    "Give it more space, or free some: attune cluster compact");
+                    "Give it more space. " + SpaceRule.REMEDY);
         else if (free < requireNonNullElse(member.replica().diskBytes(), 0L) / 10)
             findings.add(new Finding(
                     free < 1L << 30 ? Severity.PROBLEM : Severity.ADVICE,
                     "disk-low",
                     id,
                     "The disk of " + id + " has " + (free >> 20) + " MB left.",
-                    "Give it more space, or free some: attune cluster compact"));
+                    "Give it more space. " + SpaceRule.REMEDY));
         parseTime(member.upkeep().certificateExpires())
                 .ifPresent(end -> expiry(
                         "certificate-expires",
@@ -227,14 +228,13 @@ public final class Diagnosis {
         String id = member.info().id();
         int percent = requireNonNullElse(member.upkeep().indexPercent(), 0);
         if (percent >= INDEX_PERCENT_HIGH)
-            findings.add(
-                    new Finding(
-                            percent >= INDEX_PERCENT_FULL ? Severity.PROBLEM : Severity.ADVICE,
-                            "index-full",
-                            id,
-                            "The key index of " + id + " is at " + percent
-                                    + "% of its limit. At 100%, new keys and releases are refused.",
-                            "Raise ATTUNE_HEAP, one node at a time. Or retain fewer releases and audit records, then: attune cluster compact"));
+            findings.add(new Finding(
+                    percent >= INDEX_PERCENT_FULL ? Severity.PROBLEM : Severity.ADVICE,
+                    "index-full",
+                    id,
+                    "The key index of " + id + " is at " + percent
+                            + "% of its limit. At 100%, new keys and releases are refused.",
+                    "Raise ATTUNE_HEAP, one node at a time. " + SpaceRule.REMEDY));
         List<String> full = new ArrayList<>(requireNonNullElse(member.upkeep().fullMemoryShares(), List.of()));
         if (full.remove("signals"))
             advice(

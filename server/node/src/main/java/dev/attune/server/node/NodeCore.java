@@ -28,12 +28,11 @@ import dev.attune.server.membership.StallMonitor;
 import dev.attune.server.session.SessionServices;
 import dev.attune.server.state.DiskReclaim;
 import dev.attune.server.state.FullDiskMonitor;
-import dev.attune.server.state.FullDiskRule;
-import dev.attune.server.state.FullHeapRule;
 import dev.attune.server.state.HashTrail;
 import dev.attune.server.state.NodeThreads;
 import dev.attune.server.state.Quarantine;
 import dev.attune.server.state.ReplicaMonitor;
+import dev.attune.server.state.SpaceRule;
 import dev.attune.server.state.StateHost;
 import dev.attune.server.state.WatchLoop;
 import dev.attune.services.cluster.ClusterOperations;
@@ -172,10 +171,7 @@ public final class NodeCore implements AutoCloseable {
                 waiters,
                 threads,
                 new ReplicatedKeyspace.WriteRules(
-                        quarantine,
-                        new FullDiskRule(room),
-                        new FullHeapRule(host, FullHeapRule.indexBytesMax()),
-                        replica));
+                        quarantine, new SpaceRule(host, room, SpaceRule.indexBytesMax()), replica));
         leases = new NodeLeases(host, log, peers, clock, threads.readers());
         LocalCallHandler answers = new LocalCallHandler(leases, parts.addresses());
         cluster = new ReplicatedCluster(host, log, peers, keyspace, answers, this::findAlarm, parts.networkId());
@@ -387,7 +383,7 @@ public final class NodeCore implements AutoCloseable {
                 .filter(share -> share.refusedWithin(RECENT))
                 .map(MemoryPool::name)
                 .toList();
-        return new MemberHealth.Memory((int) (100 * host.indexBytes() / FullHeapRule.indexBytesMax()), full);
+        return new MemberHealth.Memory((int) (100 * host.indexBytes() / SpaceRule.indexBytesMax()), full);
     }
 
     PeerTransport.QueueUsage measurePeerQueues() {

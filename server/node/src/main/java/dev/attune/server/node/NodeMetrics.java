@@ -14,7 +14,7 @@ import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
 import dev.attune.server.api.HealthRoutes;
 import dev.attune.server.datadir.DataDirectory;
-import dev.attune.server.state.FullHeapRule;
+import dev.attune.server.state.SpaceRule;
 import dev.attune.services.auth.TokenRecord;
 import dev.attune.services.cluster.MemberHealth;
 import dev.attune.services.instances.Instances;
@@ -155,7 +155,7 @@ record NodeMetrics(
                 "attune_heap_index_bytes",
                 "Heap that the index of keys takes, about",
                 core.host().indexBytes());
-        out.gauge("attune_heap_index_max_bytes", "From there on new keys are refused", FullHeapRule.indexBytesMax());
+        out.gauge("attune_heap_index_max_bytes", "From there on new keys are refused", SpaceRule.indexBytesMax());
     }
 
     /** Returns the size of a file tree. Files that are deleted meanwhile count as 0. */

@@ -9,6 +9,8 @@ import dev.attune.model.Bytes;
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
@@ -63,6 +65,30 @@ final class BulkFileApiTest extends SharedNodeFixture {
                         "orders/default/app.yaml", "a: 2 # ü\n",
                         "orders/eu/app.yaml", "a: eu\n",
                         "billing/default/app.properties", "b=1\n"));
+    }
+
+    @Test
+    void retentionWithATimeLimit_continuesWhereItStopped() throws Exception {
+        List<String> applications = List.of("a", "a-b", "b");
+        for (String application : applications)
+            for (int i = 1; i <= (application.equals("a") ? 53 : 3); i++)
+                put("steps", application, "app.yaml", "v: " + i + "\n");
+        node.call("PUT", "/api/v1/envs/steps/settings", node.administrator(), "{\"keepReleases\":1}");
+
+        List<Integer> removed = new ArrayList<>();
+        for (String from = ""; ; ) {
+            JsonNode step = Json.tree(Bytes.utf8(
+                    node.call("POST", "/api/v1/envs/steps/retention?maxMillis=0" + from, node.administrator(), "")
+                            .body()));
+            removed.add(step.get("removed").asInt());
+            if (!step.has("next")) break;
+            from = "&from=" + step.get("next").asText();
+        }
+
+        assertThat(removed).containsExactlyInAnyOrder(50, 2, 0, 2, 0, 2, 0);
+        assertThat(node.call("POST", "/api/v1/envs/steps/retention?from=a", node.administrator(), "")
+                        .statusCode())
+                .isEqualTo(400);
     }
 
     @Test

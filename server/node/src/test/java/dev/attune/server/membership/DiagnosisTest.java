@@ -58,6 +58,7 @@ final class DiagnosisTest {
             'fullMemoryShares': ['files', 'signals']                             | ADVICE metrics-dropped, ADVICE memory-full
             'kind': 'learner'                                                    | ADVICE few-voters, ADVICE learner
             'kind': 'learner', 'readReplica': true                               | ADVICE few-voters
+            'kind': 'learner', 'notReady': 'the read replica is catching up'     | PROBLEM member-not-ready, ADVICE few-voters
             'notReady': 'its state differs'                                      | PROBLEM member-not-ready
             'diskBytes': 1000, 'diskFreeBytes': 99                               | PROBLEM disk-low
             'diskBytes': 400, 'diskFreeBytes': 60, 'diskFull': true              | PROBLEM disk-full

@@ -3,6 +3,7 @@ package dev.attune.services.retention;
 import dev.attune.access.FilePermissions;
 import dev.attune.api.files.ExposedReleases;
 import dev.attune.api.files.PurgeResponse;
+import dev.attune.api.files.RetentionResponse;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.StoredRelease;
@@ -78,25 +79,42 @@ public final class ReleaseRetention {
     public void run() {
         Operation.Range keys = Operation.Range.of(EnvironmentSettings.all()).withView(Operation.View.KEYS_ONLY);
         KeyspaceClient.Found found = reads.found(keys, ReadLevel.LINEARIZABLE);
-        IndependentSteps.runAll(found.keyValues(), each -> run(EnvironmentSettings.environmentOf(each.key())));
+        IndependentSteps.runAll(
+                found.keyValues(), each -> run(EnvironmentSettings.environmentOf(each.key()), null, Long.MAX_VALUE));
     }
 
-    /** Applies the retention settings of one environment, and returns the number of deleted releases. */
-    public int run(String environment) {
+    /**
+     * Applies the retention settings of one environment.
+     *
+     * @param from the file at which an earlier call has stopped; null for the first
+     * @param millisMax the time after which it stops, once it has made progress
+     */
+    public RetentionResponse run(String environment, @Nullable Coordinate from, long millisMax) {
+        long startMillis = clock.millis();
         Optional<KeyValue> found = reads.one(EnvironmentSettings.key(environment), ReadLevel.LINEARIZABLE);
         EnvironmentSettings rules =
                 found.map(each -> EnvironmentSettings.decode(each.value())).orElse(EnvironmentSettings.NONE);
-        if (rules.keepReleases() == 0) return 0;
+        if (rules.keepReleases() == 0) return new RetentionResponse(0, null);
         int removed = 0;
+        boolean progressed = false;
         KeyRange rest = FileKeys.ofEnvironment(environment);
+        if (from != null) rest = new KeyRange(FileKeys.pointer(from), rest.end());
         while (true) {
             Operation.Range keys =
                     Operation.Range.of(rest).withView(Operation.View.KEYS_ONLY).withLimit(PAGE_KEYS);
             List<KeyValue> page = reads.found(keys, ReadLevel.LINEARIZABLE).keyValues();
-            for (Coordinate file : pointers(page))
-                for (int batch = removeBatch(rules, file); batch > 0; batch = removeBatch(rules, file))
+            for (Coordinate file : pointers(page)) {
+                int batch;
+                do {
+                    if (progressed && clock.millis() - startMillis >= millisMax)
+                        return new RetentionResponse(
+                                removed, String.join("/", file.application(), file.cluster(), file.file()));
+                    batch = removeBatch(rules, file);
                     removed += batch;
-            if (page.size() < PAGE_KEYS) return removed;
+                    progressed = true;
+                } while (batch > 0);
+            }
+            if (page.size() < PAGE_KEYS) return new RetentionResponse(removed, null);
             rest = new KeyRange(page.get(PAGE_KEYS - 1).key().concat(Bytes.wrap(new byte[1])), rest.end());
         }
     }

@@ -42,7 +42,9 @@ final class ReleaseRetentionTest {
             KeyspaceClient reads = new KeyspaceClient(store);
             reads.run(new Operation.Txn(List.of(), writes, List.of()));
 
-            assertThat(new ReleaseRetention(reads, new Audit(clock), clock, new RolloutIndexCache(reads)).run("prod"))
+            assertThat(new ReleaseRetention(reads, new Audit(clock), clock, new RolloutIndexCache(reads))
+                            .run("prod", null, Long.MAX_VALUE)
+                            .removed())
                     .isEqualTo(4);
         }
     }

@@ -12,6 +12,9 @@ import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
+import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.search.FileSearch;
 import dev.attune.services.search.SearchCursor;
@@ -72,13 +75,27 @@ public final class BulkFileRoutes implements Routes {
                 .summary("Deletes the file's content from the rejected changes that have a secret in plaintext."));
         table.add(Route.post("/api/v1/envs/{env}/retention", Permission.ADMIN, "runRetention", this::retain)
                 .needs(Verb.ADMIN)
+                .query("maxMillis", "stop after about this time, and return next; no limit when absent")
+                .query("from", "next of the previous response")
                 .returns(200, RetentionResponse.class)
                 .summary("Removes old releases now, as the environment's settings say; active ones stay."));
     }
 
     private Reply retain(Request request) {
-        int removed = service.retain(request.principal(), FileRequests.name("environment", request.path("env")));
-        return Reply.json(200, new RetentionResponse(removed));
+        String environment = FileRequests.name("environment", request.path("env"));
+        Coordinate from =
+                request.query("from").map(text -> parseFrom(environment, text)).orElse(null);
+        return Reply.json(
+                200,
+                service.retain(request.principal(), environment, from, request.queryLong("maxMillis", Long.MAX_VALUE)));
+    }
+
+    private static Coordinate parseFrom(String environment, String text) {
+        String[] parts = text.split("/", 3);
+        if (parts.length < 3)
+            throw new AttuneException(
+                    ErrorCode.INVALID_ARGUMENT, "from: " + text + " (expected: next of the previous response)");
+        return new Coordinate(environment, parts[0], parts[1], parts[2]);
     }
 
     private Reply findExposed(Request request) {

@@ -5,6 +5,7 @@ import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.files.ExposedReleases;
 import dev.attune.api.files.PurgeResponse;
+import dev.attune.api.files.RetentionResponse;
 import dev.attune.api.transfer.SearchResponse;
 import dev.attune.http.Reply;
 import dev.attune.http.memory.Reservation;
@@ -15,6 +16,7 @@ import dev.attune.services.search.FileSearch;
 import dev.attune.services.settings.SettingsService;
 import dev.attune.services.transfer.EnvironmentExporter;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Runs operations on many files for callers. What a caller may not read is refused or omitted. Thread-safe; blocks. */
 public final class BulkFileService {
@@ -43,10 +45,10 @@ public final class BulkFileService {
         return export.of(caller, criteria, memory);
     }
 
-    /** Applies an environment's retention settings now, and returns the number of deleted releases. */
-    public int retain(Principal caller, String environment) {
+    /** Applies an environment's retention settings now. See {@link ReleaseRetention#run(String, Coordinate, long)}. */
+    public RetentionResponse retain(Principal caller, String environment, @Nullable Coordinate from, long millisMax) {
         caller.require(List.of(Verb.ADMIN), environment, "", "");
-        return retention.run(environment);
+        return retention.run(environment, from, millisMax);
     }
 
     /** Deletes one release that no instance gets; returns the revision. */

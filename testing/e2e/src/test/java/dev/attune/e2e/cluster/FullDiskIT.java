@@ -7,12 +7,18 @@ import dev.attune.harness.junit.Needs;
 import dev.attune.harness.junit.RunScope;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
+import dev.attune.harness.rest.RestClient;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +77,41 @@ class FullDiskIT {
         server.start();
         server.awaitReady(READY);
         assertThat(server.get("/api/v1/kv/later", token)).isNotNull();
+    }
+
+    @Test
+    void own_releases_fill_the_disk_and_the_advice_frees_it() throws Exception {
+        cluster = ServerCluster.prepare(1, directory);
+        ServerProcess server = cluster.servers().get(0);
+        disk = SmallDisk.mount(server.dataDirectory(), 128);
+        cluster.start();
+        String token = cluster.token();
+        InProcessCli cli = new InProcessCli(directory, server.endpoint(), token);
+        for (String content : List.of("a=1", "a=2")) cli.ok(content, "put", "prod/shop/app.properties");
+        cli.ok("a=1", "put", "prod/shop/old.properties");
+        Random random = new Random(1);
+        byte[] bytes = new byte[500_000];
+        RestClient rest = server.rest(token).withHeader("Content-Type", "text/plain");
+        HttpResponse<String> response;
+        do {
+            random.nextBytes(bytes);
+            response = rest.send(
+                    "PUT",
+                    "/api/v1/envs/ci/apps/bundle/files/rules.txt",
+                    HexFormat.of().formatHex(bytes));
+        } while (response.statusCode() == 201);
+
+        assertThat(response.body()).contains("NO_SPACE", "--keep-releases", "prune");
+        assertThat(cli.run("", "cluster", "doctor").out()).contains("--keep-releases", "prune");
+        cli.ok("", "rollback", "prod/shop/app.properties", "-y");
+        cli.ok("", "file", "delete", "prod/shop/old.properties");
+        assertThat(cli.ok("", "audit", "settings", "--keep-records", "1000")).contains("1000");
+        cli.ok("", "environment", "settings", "ci", "--keep-releases", "2");
+        assertThat(cli.ok("", "environment", "prune", "ci")).containsPattern("removed \\d\\d releases");
+        cli.ok("", "cluster", "compact");
+
+        awaitStatus(server, token, 200);
+        assertThat(cli.ok("", "get", "prod/shop/app.properties")).startsWith("a=1");
     }
 
     /** Writes until the answer is as wanted. */

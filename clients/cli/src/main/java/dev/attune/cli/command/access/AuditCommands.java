@@ -145,7 +145,7 @@ public final class AuditCommands {
 
     @Command(
             description = {
-                "Show or change which optional events are audited.",
+                "Show or change the optional events and the retention of the audit log.",
                 "Changes to files, settings and access are always recorded. With --keys on, each change of"
                         + " a raw key or lease also writes an audit record."
             })
@@ -159,19 +159,24 @@ public final class AuditCommands {
                 description = "Also record who gets secrets in plaintext.")
         @Nullable String secretReads;
 
+        @Option(names = "--keep-records", paramLabel = "N", description = "Retain the newest N records; 0 for all.")
+        @Nullable Long keepRecords;
+
         @Override
         public Integer call() {
             var wanted = new AuditSettingsRequest(
                     keys == null ? null : isOn("--keys", keys),
-                    null,
+                    keepRecords,
                     secretReads == null ? null : isOn("--secret-reads", secretReads));
-            ApiRequest request =
-                    keys == null && secretReads == null ? ApiRequest.get(PATH) : ApiRequest.json("PUT", PATH, wanted);
+            ApiRequest request = keys == null && keepRecords == null && secretReads == null
+                    ? ApiRequest.get(PATH)
+                    : ApiRequest.json("PUT", PATH, wanted);
             context.answer(
                     context.client().call(request, AuditSettingsResponse.class),
                     now -> context.show(Table.of("SETTING", "VALUE")
                             .row("keys", toWord(now.keys()))
-                            .row("secret-reads", toWord(now.secretReads()))));
+                            .row("secret-reads", toWord(now.secretReads()))
+                            .row("keep-records", now.keepRecords() == 0 ? "all" : Long.toString(now.keepRecords()))));
             return 0;
         }
 

@@ -3,6 +3,7 @@ package dev.attune.server.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.attune.config.audit.AuditLink;
 import dev.attune.config.release.FileKeys;
@@ -18,22 +19,27 @@ import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.wire.Encoder;
 import dev.attune.services.audit.Audit;
+import dev.attune.storage.disk.DiskRoom;
 import dev.attune.store.Command;
 import dev.attune.store.CommandCodec;
 import dev.attune.store.InMemoryRevisionStore;
 import dev.attune.store.Store;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-final class FullHeapRuleTest {
+final class SpaceRuleTest {
     private static final long INDEX_BYTES_MAX = 20_000;
     private static final Operation RECORD = new Audit(Clock.systemUTC()).record("ada", "file.delete", "a", "");
 
     private final StateHost host = new StateHost(Store.open(new InMemoryRevisionStore()));
-    private final FullHeapRule rule = new FullHeapRule(host, INDEX_BYTES_MAX);
+    private final SpaceRule rule = new SpaceRule(host, DiskRoom.endless(), INDEX_BYTES_MAX);
 
     @BeforeEach
     void fill() {
@@ -51,7 +57,7 @@ final class FullHeapRuleTest {
             assertThatThrownBy(() -> rule.check(adding))
                     .isInstanceOfSatisfying(
                             AttuneException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.NO_SPACE))
-                    .hasMessageContaining("ATTUNE_HEAP");
+                    .hasMessageContainingAll("ATTUNE_HEAP", "--keep-releases");
     }
 
     @Test
@@ -75,19 +81,45 @@ final class FullHeapRuleTest {
     void full_rollbacksAndSettingsUseTheReserve() {
         Command rollback = all(release(ReleaseKind.ROLLBACK), RECORD);
         assertThatThrownBy(() -> rule.check(all(release(ReleaseKind.NORMAL), RECORD)))
-                .hasMessageContaining("no room");
+                .hasMessageContaining("key index");
         assertThatCode(() -> rule.check(rollback)).doesNotThrowAnyException();
 
         for (int i = 0; host.indexBytes() < INDEX_BYTES_MAX * 105 / 100; i++)
             write(all(Operation.Put.of(EnvironmentSettings.key("env" + i), Bytes.EMPTY), RECORD));
 
-        assertThatThrownBy(() -> rule.check(rollback)).hasMessageContaining("no room");
+        assertThatThrownBy(() -> rule.check(rollback)).hasMessageContaining("key index");
         Command chaining = all(
                 Operation.Put.of(AuditLink.range(1, 2).start(), Bytes.EMPTY),
                 Operation.Put.of(AuditLink.Head.key(), Bytes.EMPTY));
         assertThatCode(() -> rule.check(chaining))
                 .as("the audit log stays readable")
                 .doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1600, true, true", "1599, false, true", "900, false, true", "899, false, false"})
+    void fullDisk_refusesContentFirst_thenRollbacksAndSettings_andNeverDeletes(
+            long free, boolean takesContent, boolean takesRollbacks) {
+        var onDisk = new SpaceRule(host, new DiskRoom(Path.of("/data"), () -> free, 1_600, 0), 1L << 30);
+        Predicate<Command> takes = command -> {
+            AttuneException refusal = catchThrowableOfType(AttuneException.class, () -> onDisk.check(command));
+            if (refusal == null) return true;
+            assertThat(refusal.code()).isEqualTo(ErrorCode.NO_SPACE);
+            assertThat(refusal).hasMessageContainingAll("/data", "--keep-releases");
+            return false;
+        };
+        Operation eitherBranch = new Operation.Txn(List.of(), List.of(delete("k0")), List.of(put("k0")));
+        Operation settings = Operation.Put.of(EnvironmentSettings.key("prod"), Bytes.EMPTY);
+
+        assertThat(List.of(
+                        all(put("k0")),
+                        all(eitherBranch),
+                        all(release(ReleaseKind.NORMAL)),
+                        new Command.GrantLease(1, 1_000)))
+                .allMatch(each -> takes.test(each) == takesContent);
+        assertThat(List.of(all(release(ReleaseKind.ROLLBACK), RECORD), all(settings, RECORD)))
+                .allMatch(each -> takes.test(each) == takesRollbacks);
+        assertThat(List.of(all(delete("k0"), RECORD), new Command.Compact(7))).allMatch(takes);
     }
 
     @Test

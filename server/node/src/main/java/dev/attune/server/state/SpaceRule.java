@@ -5,9 +5,11 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigCodec;
 import dev.attune.model.config.ReleaseKind;
+import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.model.wire.Decoder;
+import dev.attune.storage.disk.DiskRoom;
 import dev.attune.store.Command;
 import dev.attune.store.Store;
 import java.util.List;
@@ -15,10 +17,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Makes the leader refuse new keys once the key index has used up its share of the heap. All members hold the same
- * keys, so they would run out of memory together, and again at each start.
+ * Makes the leader refuse new data while its disk or the key index in its heap is full. All members hold the same data, so they would
+ * run out of space together, and again at each start. Both have a reserve for the writes that an operator needs then.
  */
-public final class FullHeapRule {
+public final class SpaceRule {
+    /** The commands that free space, on the disk and in the index. */
+    public static final String REMEDY = "To free space, run: attune environment settings ENV --keep-releases N, "
+            + "attune environment prune ENV, attune audit settings --keep-records N, attune cluster compact";
+
+    // Reading the audit log first moves new records into its chain, and trimming it writes a marker.
+    private static final KeyRange RECORDS = KeyRange.prefix(SystemKeys.of("audit/"));
     // Caches, buffers and what a node holds without any key.
     private static final long OTHER_BYTES = 64L << 20;
     // The part of the limit that rollbacks, settings and logins may take in addition.
@@ -27,10 +35,12 @@ public final class FullHeapRule {
     private static final int INDEX_BYTES_PER_LEASE = 2_000;
 
     private final StateHost host;
+    private final DiskRoom disk;
     private final long indexBytesMax;
 
-    public FullHeapRule(StateHost host, long indexBytesMax) {
+    public SpaceRule(StateHost host, DiskRoom disk, long indexBytesMax) {
         this.host = host;
+        this.disk = disk;
         this.indexBytesMax = indexBytesMax;
     }
 
@@ -43,21 +53,31 @@ public final class FullHeapRule {
         return Math.max(heap / 4, (heap - OTHER_BYTES) / 5 * 3);
     }
 
-    /** Fails with {@code NO_SPACE} if the heap has no space for the command. */
+    /** Fails with {@code NO_SPACE} if there is no space for the command. */
     public void check(Command command) {
-        if (command instanceof Command.GrantLease) checkLeaseCount();
-        if (command instanceof Command.Mutate write) checkHistory(write.operation());
-        if (host.indexBytes() < indexBytesMax || !(command instanceof Command.Mutate mutate)) return;
-        // A command that only deletes is accepted, with its audit record.
-        if (!FullDiskRule.adds(command)
-                || !host.inspect(store -> hasPut(mutate.operation(), put -> !store.isIndexed(put.key())))) return;
-        if (host.indexBytes() < indexBytesMax + indexBytesMax / RESERVE_DIVISOR
-                && !hasPut(mutate.operation(), FullHeapRule::writesContent)) return;
-        throw new AttuneException(
-                ErrorCode.NO_SPACE,
-                "the leader's heap has no room for more keys, releases or audit records: their index takes all of its "
-                        + (indexBytesMax >> 20)
-                        + " MB. Raise ATTUNE_HEAP on one node after another, or retain fewer releases and audit records and compact");
+        if (command instanceof Command.GrantLease) {
+            if (disk.low()) throw refuse(disk.message());
+            checkLeaseCount();
+        }
+        if (!(command instanceof Command.Mutate mutate)) return;
+        Operation write = mutate.operation();
+        if (disk.low() && !fitsWhenFull(write, disk.hasSpareReserve())) throw refuse(disk.message());
+        checkHistory(write);
+        long index = host.indexBytes();
+        if (index >= indexBytesMax
+                && !fitsWhenFull(write, index < indexBytesMax + indexBytesMax / RESERVE_DIVISOR)
+                && host.inspect(store -> hasPut(write, put -> !store.isIndexed(put.key()))))
+            throw refuse("the key index takes all of its " + (indexBytesMax >> 20)
+                    + " MB in the leader's heap. Raise ATTUNE_HEAP, one node at a time");
+    }
+
+    /** Deletes and their audit records always fit. Rollbacks, settings and other writes without new content may use the reserve. */
+    private static boolean fitsWhenFull(Operation write, boolean hasReserve) {
+        return !hasPut(write, hasReserve ? SpaceRule::writesContent : put -> !RECORDS.contains(put.key()));
+    }
+
+    private static AttuneException refuse(String shortage) {
+        return new AttuneException(ErrorCode.NO_SPACE, shortage + ". " + REMEDY);
     }
 
     /** Retention limits revisions, but one revision can overwrite thousands of keys. */

@@ -61,8 +61,8 @@ export function ConnectGuide({ env, app }: { env: string; app: string }) {
       </div>
       {token && <Snippet text={`export ATTUNE_TOKEN=${token}`} />}
       <Segments label={t.type} options={CLIENTS} value={client} onChange={setClient} />
-      {client !== "curl" && <p>{t.connectInstall}</p>}
       {client === "spring" && <p>{t.connectActuator}</p>}
+      {client !== "curl" && <p>{t.connectInstall}</p>}
       {snippets[client].map((text) => (
         <Snippet text={text} />
       ))}

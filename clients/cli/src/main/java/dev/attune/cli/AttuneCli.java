@@ -131,7 +131,7 @@ public final class AttuneCli {
                     .println(CliJson.line(
                             CliJson.object().put("code", code).put("message", UrlCredentials.hide(message))));
         } else {
-            terminal.say("attune: " + ApiWords.describeError(message));
+            terminal.say("attune: " + ApiWords.describeError(message) + adviseSubmission(message, parsed));
         }
         if (System.getenv("ATTUNE_DEBUG") != null) {
             StringWriter trace = new StringWriter();
@@ -139,6 +139,16 @@ public final class AttuneCli {
             terminal.say(trace.toString());
         }
         return exit.number();
+    }
+
+    /** A token that may only edit can still request the change. */
+    private static String adviseSubmission(String message, ParseResult parsed) {
+        ParseResult command = parsed.asCommandLineList().getLast().getParseResult();
+        return message.contains("(needed: release)")
+                        && command.commandSpec().findOption("--submit") != null
+                        && !command.hasMatchedOption("--submit")
+                ? " To request the change instead, add --submit."
+                : "";
     }
 
     /** Java's message for a common file error is only the path. */

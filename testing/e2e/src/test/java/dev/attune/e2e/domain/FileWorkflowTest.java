@@ -281,6 +281,22 @@ final class FileWorkflowTest {
     }
 
     @Test
+    void editorWithoutThePermissionToRelease_isToldToSubmit() throws IOException {
+        put("prod/editors/app.yaml", "size: 1\n");
+        run("token create editor --role scoped --grant prod/editors/*:read,edit --to editor.token");
+        var editor = new InProcessCli(
+                home,
+                cli.endpoints(),
+                Files.readString(home.resolve("editor.token")).strip());
+
+        assertThat(editor.refused("", "set", "prod/editors/app.yaml", "size", "2"))
+                .contains("add --submit");
+        editor.ok("", "set", "prod/editors/app.yaml", "size", "2", "--submit");
+        assertThat(editor.refused("", "file", "delete", "prod/editors/app.yaml"))
+                .doesNotContain("--submit");
+    }
+
+    @Test
     void unknownAndMistypedFields_areNamed() throws Exception {
         assertThat(post("prod/changes?mesage=x", "{}")).contains("an unknown parameter mesage (expected: ");
         assertThat(post("prod/changes", "{'edits': [{'txet': 'x'}]}"))

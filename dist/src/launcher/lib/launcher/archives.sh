@@ -29,7 +29,10 @@ train() {
   echo 1000 > /proc/self/oom_score_adj || true
   # macOS has no timeout command.
   ! command -v timeout || run=(timeout -k 15 600 "$java")
-  run=(nice "${run[@]}" "${flags[@]}" -XX:AOTConfiguration=classes -Djava.io.tmpdir=. -cp "$path")
+  [ -n "${ATTUNE_WAIT_FOR_CACHE:-}" ] || run=(nice "${run[@]}")
+  run+=("${flags[@]}" -XX:AOTConfiguration=classes -Djava.io.tmpdir=. -cp "$path")
+  # With the compiler's profiles, every start would compile the code of the start, which runs only once.
+  run+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining)
   # -XX:AOTCacheOutput would run both JVMs at once.
   if "${run[@]}" -XX:AOTMode=record "$@" && "${run[@]}" -XX:AOTMode=create -XX:AOTCache=cache; then mv -f cache "$cache"; fi
   cd /

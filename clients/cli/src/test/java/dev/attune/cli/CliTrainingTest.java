@@ -22,6 +22,6 @@ final class CliTrainingTest {
         var codes = CliTraining.run(folder, new Terminal(InputStream.nullInputStream(), stream, stream, false));
 
         assertThat(codes).as(output.toString(UTF_8)).containsOnly(0);
-        assertThat(output.toString(UTF_8)).contains("Released as change");
+        assertThat(output.toString(UTF_8)).contains("Plan: 1 changed", "Released");
     }
 }

@@ -17,7 +17,6 @@ final class EverydayJobList {
 
     private final EverydaySite site;
     private final List<Job> jobs = new ArrayList<>();
-    private long count;
 
     @FunctionalInterface
     interface Step {
@@ -138,7 +137,7 @@ final class EverydayJobList {
 
     private String fill(String text) {
         return text.replace("ENV", site.environment)
-                .replace("NEW", site.environment + "-n" + ++count)
+                .replace("NEW", "n" + Long.toString(System.nanoTime(), 36))
                 .replace("DIR", site.folder.toString());
     }
 }

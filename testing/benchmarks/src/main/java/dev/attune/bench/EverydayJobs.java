@@ -3,6 +3,7 @@ package dev.attune.bench;
 import dev.attune.bench.EverydayJobList.Job;
 import dev.attune.harness.process.FileTrees;
 import dev.attune.harness.rest.RestClient;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 
 /**
  * Times each everyday job on a node of its own, at the usual size and at ten times that. Runs in the checkout.
@@ -21,12 +23,13 @@ public final class EverydayJobs {
     private static final String HEADER =
             "| job | through | ms | ms, ten times | ratio | node's MB | MB, ten times | ratio | CPU ÷ an empty JVM |\n|---|---|"
                     + "---:|".repeat(7);
+    private static final Cost FAILED = new Cost(Double.NaN, Double.NaN, Double.NaN);
 
     private record Cost(double millis, double megabytes, double childCpuSeconds) {}
 
     private EverydayJobs() {}
 
-    /** Prints a table of the medians. The CPU time is the mean at the usual size. */
+    /** Prints a table of the medians. The CPU time is the mean at the usual size. Exits with code 1 if a job failed. */
     public static void main(String[] arguments) throws Exception {
         int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 3;
         Path launcher = Contender.Attune.findLauncher(Path.of(arguments.length > 1 ? arguments[1] : ""))
@@ -39,12 +42,22 @@ public final class EverydayJobs {
                 try (var site = new EverydaySite(launcher, node.endpoints().getFirst(), attune.token(), work, scale)) {
                     for (Job job : new EverydayJobList(site).list())
                         rows.computeIfAbsent(job.name() + " | " + job.through(), _ -> new ArrayList<>())
-                                .add(measure(job, rounds * job.repeats(), site.rest()));
+                                .add(tryMeasure(job, rounds * job.repeats(), site.rest()));
                 }
         } finally {
             FileTrees.delete(work);
         }
         print(rows);
+        if (rows.values().stream().anyMatch(costs -> costs.contains(FAILED))) System.exit(1);
+    }
+
+    private static Cost tryMeasure(Job job, int runs, RestClient node) throws Exception {
+        try {
+            return measure(job, runs, node);
+        } catch (IOException | ExecutionException | RuntimeException | AssertionError e) {
+            System.err.println("FAILED: " + CellRunner.describe(e));
+            return FAILED;
+        }
     }
 
     /** Discards as many runs as it counts for a quick job, and one for a process. */

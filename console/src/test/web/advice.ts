@@ -25,7 +25,7 @@ test("advice names the controls of the console in place of commands and options"
 
 test("a command without a control stays whole, and so does a value that looks like an option", () => {
   for (const message of [
-    "Give it more space, or free some: attune cluster compact",
+    "To free space, run: attune environment prune ENV, attune cluster compact",
     "Run: attune apply prod . --strategy immediate. Then wait.",
     "args: --restart-delay=5 and mode=--intended are unknown",
     "run: attune ",

@@ -144,6 +144,8 @@ public final class JsonDocument {
         // Removes advice about parser options, which the author of a file cannot set.
         return first.replaceFirst(": enable `[^`]*` to allow", "")
                 .replaceFirst(" \\(code \\d+[^)]*\\)", "")
-                .replaceFirst(" \\(not recognized as one since .*", "");
+                .replaceFirst(" \\(not recognized as one since .*", "")
+                // The TOML parser quotes a number of any length.
+                .replaceFirst("(?<=Invalid number representation \\('.{40})[^']+", "…");
     }
 }

@@ -42,7 +42,9 @@ final class FileSchemaTest {
             formats.forEach((name, form) -> assertThatThrownBy(
                             () -> schema.check(Document.read(name, Bytes.utf8(form.formatted(number)))), name)
                     .isInstanceOf(InvalidDocumentException.class)
-                    .hasMessageContaining("1000"));
+                    .message()
+                    .contains("1000")
+                    .hasSizeLessThan(500));
     }
 
     @Test

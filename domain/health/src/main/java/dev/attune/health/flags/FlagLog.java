@@ -4,6 +4,7 @@ import dev.attune.model.flags.FlagOrigin;
 import dev.attune.model.flags.FlagReport;
 import dev.attune.model.flags.FlagVersion;
 import dev.attune.signals.series.Steps;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,13 @@ public final class FlagLog {
                 .filter(each -> each.heardMillis() >= sinceMillis)
                 .map(FlagTrial::judge)
                 .toList();
+    }
+
+    /** Judges the definitions that have had work since the last call. A report can be added long after its time. */
+    public List<FlagStanding> judgeNews() {
+        List<FlagStanding> judged = new ArrayList<>();
+        for (FlagTrial each : trials.values()) if (each.takeNews()) judged.add(each.judge());
+        return judged;
     }
 
     /** Drops the work of a definition, so that it begins without a past if it comes back. */

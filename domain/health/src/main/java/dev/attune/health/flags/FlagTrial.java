@@ -23,6 +23,7 @@ final class FlagTrial {
     private final SortedMap<String, Tally> totals = new TreeMap<>();
     private FlagVersion version;
     private long heardMillis;
+    private boolean hasNews;
 
     /** The users since some time. All variants begin again together. */
     private static final class Window {
@@ -61,6 +62,7 @@ final class FlagTrial {
     void add(FlagReport.Work work, long nowMillis) {
         if (work.version().release() > version.release()) version = work.version();
         heardMillis = nowMillis;
+        hasNews = true;
         totals.merge(work.variant(), work.users().values().stream().reduce(Tally.NONE, Tally::plus), Tally::plus);
         windows.forEach(each -> each.add(work, nowMillis));
     }
@@ -82,6 +84,13 @@ final class FlagTrial {
 
     long heardMillis() {
         return heardMillis;
+    }
+
+    /** Returns whether work was added since the last call. */
+    boolean takeNews() {
+        boolean had = hasNews;
+        hasNews = false;
+        return had;
     }
 
     boolean isSilent(long nowMillis) {

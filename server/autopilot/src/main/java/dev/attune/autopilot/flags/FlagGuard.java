@@ -2,6 +2,7 @@ package dev.attune.autopilot.flags;
 
 import dev.attune.autopilot.signals.LeaderFlagLogs;
 import dev.attune.config.instance.InstanceScope;
+import dev.attune.health.flags.FlagLog;
 import dev.attune.health.flags.FlagStanding;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -34,7 +35,6 @@ public final class FlagGuard {
     private final Clock clock;
     // When each finding that was not taken back was last confirmed.
     private final Map<Bytes, Long> confirmed = new HashMap<>();
-    private long judgedMillis;
 
     public FlagGuard(KeyspaceClient store, LeaderFlagLogs logs, VariantRollback rollback, Clock clock) {
         this.store = store;
@@ -45,10 +45,8 @@ public final class FlagGuard {
 
     /** Must be called about once a second. */
     public void runRound() {
-        long since = judgedMillis;
-        judgedMillis = clock.millis();
         for (InstanceScope application : logs.listApplications())
-            for (FlagStanding each : logs.read(application, log -> log.judge(since))) check(application, each);
+            for (FlagStanding each : logs.read(application, FlagLog::judgeNews)) check(application, each);
         removeEnded(clock.millis());
     }
 

@@ -8,7 +8,7 @@ import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.cli.output.SafeText;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import dev.attune.model.rollout.FailureMessages;
+import dev.attune.model.rollout.OutcomeMessages;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -88,10 +88,10 @@ final class RunningWrite {
     }
 
     static String describeFailure(RolloutInfo.Progress progress) {
-        if (progress.stopped() != null) return FailureMessages.describeStopped(progress.reason());
+        if (progress.stopped() != null) return OutcomeMessages.describeStopped(progress.reason());
         return progress.phase().startsWith("ABORT")
-                ? FailureMessages.describeRefused(progress.reason())
-                : FailureMessages.describeUndone(progress.reason());
+                ? OutcomeMessages.describeRefused(progress.reason())
+                : OutcomeMessages.describeUndone(progress.reason());
     }
 
     /** Returns the ended rollout. A frozen node uses up the timeout of a request, so the next request goes to another endpoint. */

@@ -12,8 +12,10 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Stores the first use of a flag at once, and later ones once an hour. It runs on the leader. Not thread-safe; blocks. */
 public final class EvaluatedFlagRecorder {
@@ -22,7 +24,9 @@ public final class EvaluatedFlagRecorder {
     private final KeyspaceClient store;
     private final LeaderFlagLogs logs;
     private final Clock clock;
-    private long recordedMillis;
+    // The uses in the last round. Their times do not tell which are new, because a report can be added long after its
+    // time.
+    private final Map<InstanceScope, List<EvaluatedFlags.Entry>> recorded = new HashMap<>();
 
     public EvaluatedFlagRecorder(KeyspaceClient store, LeaderFlagLogs logs, Clock clock) {
         this.store = store;
@@ -40,11 +44,13 @@ public final class EvaluatedFlagRecorder {
 
     public void runRound() {
         long now = clock.millis();
-        for (InstanceScope application : logs.listApplications()) {
+        var applications = Set.copyOf(logs.listApplications());
+        recorded.keySet().retainAll(applications);
+        for (InstanceScope application : applications) {
             List<EvaluatedFlags.Entry> seen = logs.read(application, EvaluatedFlagRecorder::listUses);
-            if (seen.stream().anyMatch(each -> each.lastMillis() >= recordedMillis)) record(application, seen, now);
+            if (!seen.equals(recorded.getOrDefault(application, List.of()))) record(application, seen, now);
+            recorded.put(application, seen);
         }
-        recordedMillis = now;
     }
 
     private void record(InstanceScope application, List<EvaluatedFlags.Entry> seen, long nowMillis) {

@@ -49,7 +49,7 @@ public final class VariantRollback {
         FileSnapshot file = reported.file();
         FormerShare former = FormerShare.find(reported, finding.variant());
         FlagFinding done = finding.withRemedy(
-                true, "Attune took the variant back to " + former.formatShare(finding.variant()) + " of the users.");
+                true, "Attune set the variant back to " + former.formatShare(finding.variant()) + " of the users.");
         FileEdit edit = new FileEdit.PutEncrypted(
                 file.file(),
                 file.current(),

@@ -6,7 +6,7 @@ import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
-import dev.attune.model.rollout.FailureMessages;
+import dev.attune.model.rollout.OutcomeMessages;
 import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.RolloutId;
@@ -130,7 +130,7 @@ final class CheckedWrite {
         parts.end(Outcome.ROLLED_BACK, plan, verdict.reason());
         throw new AttuneException(
                 ErrorCode.FAILED_PRECONDITION,
-                FailureMessages.describeUndone(
+                OutcomeMessages.describeUndone(
                         ObjectionAdvice.append(verdict.reason(), poll.awaitRemaining(), true, order.plan())));
     }
 

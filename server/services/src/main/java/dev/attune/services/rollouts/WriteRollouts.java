@@ -17,7 +17,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Operation;
-import dev.attune.model.rollout.FailureMessages;
+import dev.attune.model.rollout.OutcomeMessages;
 import dev.attune.rollout.coordinate.Transition;
 import dev.attune.rollout.plan.Deadlines;
 import dev.attune.rollout.plan.FileMove;
@@ -306,8 +306,8 @@ public final class WriteRollouts {
     private static AttuneException toFailure(RolloutRecord record) {
         boolean used = record.phase() == Phase.ROLLING_BACK || record.phase() == Phase.ROLLED_BACK;
         String reason = record.reason();
-        String message = used ? FailureMessages.describeUndone(reason) : FailureMessages.describeRefused(reason);
+        String message = used ? OutcomeMessages.describeUndone(reason) : OutcomeMessages.describeRefused(reason);
         return new AttuneException(
-                ErrorCode.FAILED_PRECONDITION, record.isStopped() ? FailureMessages.describeStopped(reason) : message);
+                ErrorCode.FAILED_PRECONDITION, record.isStopped() ? OutcomeMessages.describeStopped(reason) : message);
     }
 }

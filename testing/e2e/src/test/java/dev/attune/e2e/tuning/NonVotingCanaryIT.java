@@ -134,8 +134,7 @@ final class NonVotingCanaryIT {
         String release =
                 "release prod --strategy staged --stage 1:8 --guard default --wait --set staged/application.properties:";
 
-        assertThat(attune.refused("", (release + "status=500").split(" ")))
-                .contains("stopped on the canary staged/");
+        assertThat(attune.refused("", (release + "status=500").split(" "))).contains("stopped on the canary staged/");
         assertThat(harmed).filteredOn(each -> each.application.equals("staged")).hasSize(1);
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class FailureMessagesTest {
+final class OutcomeMessagesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             it was stopped on the canary a/1: errors                         | Stopped on the canary a/1: errors
@@ -14,6 +14,6 @@ final class FailureMessagesTest {
             a/1 failed: stopped by me                                        | The write was stopped: a/1 failed: stopped by me
             """)
     void stop_isNamedOnce(String reason, String message) {
-        assertThat(FailureMessages.describeStopped(reason)).isEqualTo(message);
+        assertThat(OutcomeMessages.describeStopped(reason)).isEqualTo(message);
     }
 }

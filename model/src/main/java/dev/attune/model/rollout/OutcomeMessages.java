@@ -4,11 +4,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Builds the error that the writer of a failed write gets, from a node or from the CLI. It starts with the outcome. */
-public final class FailureMessages {
+public final class OutcomeMessages {
     // The stored reasons that already say so.
     private static final Pattern STOP = Pattern.compile("(?:(?:in its second test too, )?it was )?stopped (?=on |by )");
 
-    private FailureMessages() {}
+    private OutcomeMessages() {}
 
     /** No instance has used the value. The CLI of the last release matches the start of this message. */
     public static String describeRefused(String reason) {

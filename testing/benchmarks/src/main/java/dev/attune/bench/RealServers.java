@@ -44,7 +44,7 @@ final class RealServers implements AutoCloseable {
                         "-Xmx512m",
                         "-cp",
                         classPath,
-                        "org.springframework.cloud.config.server.ConfigServerApplication",
+                        "testing/benchmarks/src/spring/SpringServer.java",
                         "--spring.profiles.active=native",
                         "--spring.cloud.config.server.native.search-locations=" + work.toUri(),
                         "--server.address=127.0.0.1",

@@ -500,7 +500,7 @@ final class ConfigFeed extends Stream {
                 .orElseGet(() -> judge(next));
         if (verdict.isAccepted()) return putInForce(verdict.state());
         String reason = verdict.reason();
-        LOG.log(System.Logger.Level.WARNING, "revision " + next.revision() + " vetoed: " + reason);
+        LOG.log(System.Logger.Level.WARNING, "revision " + next.revision() + " was rejected: " + reason);
         SnapshotStore.Saved lastWorking = findLastWorking(next);
         if (lastWorking != null) {
             Notification notification = checkAndActivate(

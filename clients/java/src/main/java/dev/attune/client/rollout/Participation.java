@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -441,7 +442,7 @@ public final class Participation<S> {
         receipts.retain(openWrites);
         // Only COMMIT names the id of a write. But one that is still open was in the previous update too.
         boolean earlierAreDecided = Collections.disjoint(lastOpenWrites, openWrites);
-        lastOpenWrites = Set.copyOf(openWrites);
+        lastOpenWrites = new TreeSet<>(openWrites);
         talks.forEach((rollout, talk) -> {
             if (talk.committed && !openWrites.contains(talk.write)) talk.former = null;
             if (rollout < Directive.FIRST_WRITE || ++talk.idleUpdates < IDLE_UPDATES_MAX || talk.staged) return;

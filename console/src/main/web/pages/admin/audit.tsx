@@ -179,19 +179,22 @@ function FileLink({ record, file, release: named, rest }: AuditedFile & { record
   );
 }
 
-/** A direct release shares its revision with its audit record, which does not name it. */
+/** A direct release shares its revision with its audit record, which does not name it. The copies for canary rules come after it. */
 async function findRelease(file: Coordinate, revision: number, signal: AbortSignal): Promise<number | undefined> {
   let before: number | undefined;
+  let first: number | undefined;
   do {
     const page: Releases = await read(`${filePath(file)}/releases`, {
       query: { cluster: file.cluster, limit: before ? 100 : 10, before },
       signal,
     });
-    const newest = page.releases.find((release) => release.revision <= revision);
-    if (newest) return newest.revision === revision ? newest.release : undefined;
+    for (const each of page.releases) {
+      if (each.revision < revision) return first;
+      if (each.revision === revision) first = each.release;
+    }
     before = page.before ?? undefined;
   } while (before);
-  return undefined;
+  return first;
 }
 
 function RolloutSteps({ steps }: { steps: AuditRecord[] }) {

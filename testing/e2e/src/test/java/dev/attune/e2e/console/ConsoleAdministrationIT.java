@@ -152,6 +152,17 @@ class ConsoleAdministrationIT extends ConsoleFixture {
     }
 
     @Test
+    void auditLog_namesTheReleaseOfAWrite_notItsCopyForACanaryRule() throws Exception {
+        server.put("copied", "shop", "a.yaml", "v: 1\n");
+        api("PUT", "envs/copied/apps/shop/files/a.yaml/gray/trial", """
+                {"text": "v: 1\\ntrial: true\\n", "percent": 10}""");
+        server.put("copied", "shop", "a.yaml", "v: 2\n");
+        browser.open("audit?target=copied");
+
+        browser.sees("copied / shop / a.yaml r3");
+    }
+
+    @Test
     void auditSearch_findsWhatItShows_andSettingsSayWhatChanged() throws Exception {
         server.put("shown", "shop", "a.yaml", "v: 1\n");
         server.put("shown", "shop", "a.yaml", "v: 2\n");

@@ -15,7 +15,7 @@ test("advice names the controls of the console in place of commands and options"
     "To request approval, run: the same command with --submit": "To request approval, use “Request approval”",
     "Run attune change release prod 4f2a, or attune change close prod 4f2a.":
       "Use “Release…” in “Change requests”, or “Close request” in “Change requests”.",
-    "Use attune canary set or attune canary drop.": "Use “Canary rules” or “Delete rule” in “Canary rules”.",
+    "Use attune canary set or attune canary drop.": "Use “Canary rules”.",
     "To drop that, run: attune canary drop prod/shop/a.yaml trial": "To drop that, use “Delete rule” in “Canary rules”",
     "如要跳过校验，请使用 --strategy immediate。": "如要跳过校验，请使用 “Immediate” in “Advanced”。",
     "撤销命令：attune rollback prod --write 7": "撤销方式：“Undo only this” in “Timeline”",

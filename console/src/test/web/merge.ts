@@ -1,7 +1,7 @@
 import { deepEqual, equal } from "node:assert/strict";
 import { test } from "node:test";
 import { diff3Merge } from "node-diff3";
-import { mergeTexts, type Conflict } from "../../main/web/text/merge";
+import { canKeepBoth, mergeTexts, type Conflict } from "../../main/web/text/merge";
 import { seeded } from "./random";
 
 const resolve = (pieces: (string | Conflict)[], side: keyof Conflict) =>
@@ -21,6 +21,13 @@ test("added and removed lines without keys merge as in diff3", () => {
     equal(resolve(pieces, "mine"), expected.flatMap(({ ok, conflict }) => ok ?? conflict?.a).join(""));
     equal(resolve(pieces, "theirs"), expected.flatMap(({ ok, conflict }) => ok ?? conflict?.b).join(""));
   }
+});
+
+test("both sides can be kept unless they set the same key", () => {
+  equal(canKeepBoth({ mine: "greeting: a\n", theirs: "# why\ngreeting: b\n" }), false);
+  equal(canKeepBoth({ mine: "a = 1\nb=2\n", theirs: "a=3\n" }), false);
+  equal(canKeepBoth({ mine: "a:\n  port: 1\n", theirs: "b:\n  port: 2\n" }), true);
+  equal(canKeepBoth({ mine: "  - name: a\n    port: 1\n", theirs: "  - name: b\n    port: 2\n" }), true);
 });
 
 test("changed values conflict only on the same line", () => {

@@ -55,6 +55,13 @@ test("names, users' text and unknown messages stay as they are", () => {
     equal(toChinese(unknown), unknown);
 });
 
+test("a syntax error does not advise an option of the CLI", () => {
+  const error = "line 8, column 1: key appears twice: a (expected: once)";
+  const advice =
+    "to store the file as it is, without keys, set its format: --format text (an option of attune put and attune file settings), or in a folder's attune.json";
+  equal(localize(`${error}; ${advice}`), error);
+});
+
 test("only a reader of Chinese gets translations", async () => {
   preferences.language = "zh";
   await loadServerMessages();

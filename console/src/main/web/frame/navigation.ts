@@ -1,4 +1,5 @@
 import type { Estate } from "../api/estate";
+import { checkAdministrator } from "../api/rights";
 import { at, type Here } from "../components/here";
 import type { IconName } from "../ui/icon";
 import { t } from "../i18n/words";
@@ -37,7 +38,7 @@ export function listNavigation(env: string, estate: Estate | undefined): { name?
     {
       name: t.admin,
       links: [
-        { icon: "audit", name: t.audit, to: at.audit, global: true },
+        ...(checkAdministrator() ? [] : [{ icon: "audit" as const, name: t.audit, to: at.audit, global: true }]),
         { icon: "access", name: t.access, to: at.access, global: true },
         { icon: "notifications", name: t.notifications, to: at.section(env, "notifications") },
         { icon: "servers", name: t.servers, to: at.cluster, global: true },

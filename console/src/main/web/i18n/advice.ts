@@ -14,6 +14,7 @@ const COMMANDS: [pattern: string, advise: (...args: string[]) => string][] = [
   ["attune rollout abort _ (\\d+)", (_, number) => inPlace(t.abort, t.rollout(+number))],
   ["attune rollout (?:show|watch) _ (\\d+)", (_, number) => t.pageOf(t.rollout(+number))],
   ["attune canary drop(?: _/_(?: _)?)?(?: --intended)?", () => inPlace(t.deleteRule, control(t.canaryRules))],
+  ["attune canary set (?:or|或) attune canary drop", () => control(t.canaryRules)],
   ["attune canary set(?: _/_)?", () => control(t.canaryRules)],
   ["attune change close _(?: (?![a-z]+\\b)_)?", () => inPlace(t.closeRequest, control(t.changes))],
   ["attune change release _(?: (?![a-z]+\\b)_)?", () => inPlace(t.releaseAction, control(t.changes))],

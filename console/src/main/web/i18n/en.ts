@@ -637,7 +637,7 @@ export const en = {
   fedBySource: (source: string, path: string) =>
     `This file was applied from ${path} in ${source}. An edit that is made here stays until that source changes the same keys.`,
   rollbackKept: (keys: string) =>
-    `An undo has changed ${keys}. Pipelines stop at this file until their source drops that edit too.`,
+    `An undo has changed ${keys}. If a pipeline's source has the undone edit, the pipeline stops at this file.`,
   emergencyKept: (keys: string) =>
     `An emergency release has changed ${keys}. Pipelines stop at this file until their source has the same value.`,
   overlayReplaces: "An overlay replaces the whole default file, and starts as a copy of it.",
@@ -653,7 +653,7 @@ export const en = {
   exposedReleases: (keys: string, releases: string) => `Earlier releases still show ${keys} in plaintext: ${releases}.`,
   purgeReleases: "Purge releases",
   purgeEffect:
-    "Deletes these releases permanently, so that nobody can read them or restore them. Backups keep them, so change the secret too.",
+    "Deletes these releases permanently, so that nobody can read them or restore them. Backups keep them, so change the secret too. If one of them was undone or stopped, a later apply of this file may be refused.",
   releaseAction: "Release…",
   reviewedAgain: "I have reviewed the edits",
   due: (time: string) => `Scheduled for ${time}.`,
@@ -696,6 +696,7 @@ export const en = {
   writeComment: "Write a comment",
   keyCount: (count: number) => many(count, "key"),
   fileCount: (count: number) => many(count, "file"),
+  releasedByOthers: "You may not release here. This creates a change request for somebody who may.",
   approvalHelp: (count: number) =>
     `This environment requires ${many(count, "approval")}. Reviewers approve the content, and any strategy and time that you choose.`,
   noChanges: "No change requests.",
@@ -813,7 +814,6 @@ export const en = {
   shadowed: "Overridden later in this file",
   noInstancesShort: "No instances",
   effectOn: (effect: string, count: number) => `${effect} on ${count.toLocaleString("en")}`,
-  neverRead: "Never read",
   deliveredTo: (count: number) => `Received by ${count.toLocaleString("en")}`,
   inInstances: "In running instances",
   yourEdit: "Your edit",

@@ -1,6 +1,9 @@
 import { preferences } from "../state/preferences";
 import { adviseControls } from "./advice";
 
+/** Follows a syntax error. The console has no control that stores a file without its keys. */
+const FORMAT_ADVICE = /; to store the file as it is, without keys, set its format: --format text .*?attune\.json/;
+
 let toChinese: ((message: string) => string) | undefined;
 
 /** Loads the translations of the server's messages if the reader needs them. */
@@ -15,7 +18,7 @@ export async function loadServerMessages(): Promise<void> {
 
 /** Returns a message of the server in the reader's language, with the console's controls for its advice. Do not pass text that a user wrote. */
 export function localize(message: string | null | undefined): string {
-  return adviseControls(translateMessage(message));
+  return adviseControls(translateMessage(message?.replace(FORMAT_ADVICE, "")));
 }
 
 /** Returns a message of the server in the reader's language, and otherwise as it is. */

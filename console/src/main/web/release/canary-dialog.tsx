@@ -4,6 +4,7 @@ import { fileLabel, filePath, readVersion } from "../api/files";
 import type { CanaryPreview, GrayRuleList, GrayRuleRequest } from "../api/generated";
 import { call, invalidInput, readTagged } from "../api/http";
 import { ONCE, useReading, type Live } from "../api/live";
+import { checkPermission } from "../api/rights";
 import type { CanaryRule, Coordinate } from "../api/types";
 import { update } from "../api/updates";
 import { DraftDiff, ReleaseDiff } from "../components/difference";
@@ -159,7 +160,7 @@ export function RuleDialog({ file, stable, rule, rules }: Target & { rule?: Cana
       large
       title={rule ? t.editNamed(rule.name) : t.newRule}
       action={needsApproval ? t.requestApproval : rule ? t.save : t.startCanary}
-      blocked={checkDraft({ stable, rules })}
+      blocked={(draft && !needsApproval && checkPermission(file, "release")) || checkDraft({ stable, rules })}
       hint={preview.value?.selected === 0 && t.canarySelectsNone}
       onSubmit={submit}
     >

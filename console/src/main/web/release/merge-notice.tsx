@@ -5,7 +5,7 @@ import { invalidInput } from "../api/http";
 import { ONCE, useLive, useReading } from "../api/live";
 import type { Content } from "../text/content";
 import { displayText } from "../text/marks";
-import { mergeTexts, type Conflict } from "../text/merge";
+import { canKeepBoth, mergeTexts, type Conflict } from "../text/merge";
 import { Button } from "../ui/button";
 import { Sides } from "../ui/conflicts";
 import { FormDialog, openDialog } from "../ui/dialog";
@@ -21,9 +21,8 @@ function resolve({ mine, theirs }: Conflict, choice: Choice): string {
   return { mine, theirs, both: theirs + mine }[choice];
 }
 
-/** Both sides can be kept only if they are whole lines. */
-function listChoices({ mine, theirs }: Conflict): Choice[] {
-  return mine && /[\r\n]$/.test(theirs) ? ["mine", "theirs", "both"] : ["mine", "theirs"];
+function listChoices(conflict: Conflict): Choice[] {
+  return canKeepBoth(conflict) ? ["mine", "theirs", "both"] : ["mine", "theirs"];
 }
 
 /** Offers a merge if the file, or the canary rule that is edited, has a newer release than the draft was made from. */

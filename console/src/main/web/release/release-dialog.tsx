@@ -27,7 +27,7 @@ import { IntendedField } from "./intended";
 import { MissedVersions } from "./missed-versions";
 import { DEFAULT_PLAN, PlanFields, toPlan, type Plan } from "./plan";
 import { ReviewerFields } from "./reviewers";
-import { submitDrafts, toFileEdit, type Route } from "./submit";
+import { reviseTitle, submitDrafts, toFileEdit, type Route } from "./submit";
 import { EmergencyField, SourceNotice } from "./emergency";
 import { GatedDialog } from "./gated-dialog";
 
@@ -99,6 +99,8 @@ export function ReleaseDialog({
   const known = countApprovals(useEnvironment(env), files);
   const required = checks.value?.reduce((most, check) => Math.max(most, check?.approvals ?? known), 0) ?? known;
   const approvals = emergency ? 0 : required;
+  const handsOver = !operation && !emergency && checkPermission(files, "release") !== undefined;
+  const requests = approvals > 0 || handsOver;
   const policy = checks.value?.find((check) => check?.policy)?.policy;
 
   const outdated = selected.find((draft, i) => checks.value?.[i] && checks.value[i].current !== draft.base.release);
@@ -113,11 +115,11 @@ export function ReleaseDialog({
     if (operation?.blocked) return operation.blocked;
     // The server validates several files together on submit, because they may depend on each other.
     if (selected.length === 1 && checks.value[0]?.valid === false) return t.fixErrors;
-    return approvals > 0 ? undefined : checkPermission(files, "release");
+    return requests ? undefined : checkPermission(files, "release");
   };
   const submit = async (values: FormValues) => {
     const isOpen = watchDialog();
-    const route = emergency ? "emergency" : approvals > 0 ? "approval" : policy ? "policy" : "release";
+    const route = emergency ? "emergency" : requests ? "approval" : policy ? "policy" : "release";
     const message = values.text("note") || defaultNote;
     const release = () => operation?.submit(message, plan, route) ?? submitDrafts(env, selected, message, plan, route);
     const result = await (withSetup ? withSetup(release) : release()).catch((failure: unknown) => {
@@ -130,13 +132,13 @@ export function ReleaseDialog({
     for (const draft of selected) if (findDraft(draft.file) === draft) discardDraft(draft.file);
     if (!isOpen()) return;
     if (filePage && result === at.file(drafts[0]!.file)) go(filePage);
-    else go(nextPage && approvals === 0 && plan.due === undefined ? nextPage : result);
+    else go(nextPage && !requests && plan.due === undefined ? nextPage : result);
   };
-  const action = emergency ? t.emergencyRelease : approvals > 0 ? t.requestApproval : releaseLabel(env, plan);
+  const action = emergency ? t.emergencyRelease : requests ? t.requestApproval : releaseLabel(env, plan);
   return (
     <GatedDialog
       env={env}
-      exempt={emergency || approvals > 0 || plan.due !== undefined}
+      exempt={emergency || requests || plan.due !== undefined}
       large
       title={t.reviewIn(env)}
       action={action}
@@ -196,7 +198,7 @@ export function ReleaseDialog({
         class="first"
         required={emergency}
         label={t.releaseNote}
-        initial={note || drafts[0]!.note || revised?.message.split("\n", 1)[0]}
+        initial={note || drafts[0]!.note || (revised && reviseTitle(revised.message))}
         placeholder={emergency ? undefined : defaultNote}
         maxLength={500}
       />
@@ -212,7 +214,7 @@ export function ReleaseDialog({
           onChange={(on) => setPlan({ ...plan, intended: on || undefined })}
         />
       )}
-      {approvals > 0 && (
+      {requests && (
         <ReviewerFields env={env} value={plan.reviewers} onChange={(reviewers) => setPlan({ ...plan, reviewers })} />
       )}
       {approvals > 0 && (
@@ -220,6 +222,7 @@ export function ReleaseDialog({
           {t.approvalHelp(approvals)} {operation && t.releasesIfApproved}
         </Notice>
       )}
+      {handsOver && approvals === 0 && <Notice tone="active">{t.releasedByOthers}</Notice>}
     </GatedDialog>
   );
 }

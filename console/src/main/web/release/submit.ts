@@ -56,6 +56,11 @@ export async function startRollout(env: string, files: FileEdit[], message: stri
   }
 }
 
+/** Returns the title for a revision of a request. Edited values are no longer those that were promoted. */
+export function reviseTitle(message: string): string {
+  return message.split("\n", 1)[0]!.replace(/(^Promote| \(promoted) from \S+, plan \w+\)?$/, "");
+}
+
 /** Submits a new change request, or revises a withdrawn one. Returns its id. */
 export async function submitChange(
   env: string,
@@ -74,7 +79,7 @@ export async function submitChange(
   const rollout = isDefault(plan) ? undefined : toRolloutRequest(plan);
   const reviewers = plan.reviewers ? splitList(plan.reviewers) : undefined;
   const body = {
-    message: message || earlier?.message,
+    message: message || (earlier && reviseTitle(earlier.message)),
     reviewers,
     rollout,
     releaseAt,

@@ -36,6 +36,22 @@ export function mergeTexts(base: string, mine: string, theirs: string): (string 
   return [...pieces.flat(), original.slice(end).join("")];
 }
 
+/** Both sides can be kept only if they are whole lines, and do not set the same key. */
+export function canKeepBoth({ mine, theirs }: Conflict): boolean {
+  if (!mine || !/[\r\n]$/.test(theirs)) return false;
+  const taken = listOuterKeys(theirs);
+  return !listOuterKeys(mine).some((key) => taken.includes(key));
+}
+
+/** Returns the keys of the least indented lines, with their indentation. A list element has none. */
+function listOuterKeys(text: string): string[] {
+  const entries = splitLines(text).filter((line) => !REMARK.test(line));
+  const depth = entries.reduce((least, line) => Math.min(least, line.search(/\S/)), Infinity);
+  return entries
+    .filter((line) => line.search(/\S/) === depth)
+    .flatMap((line) => /^(\s*[^\s:=<{[]+)\s*[:=]/.exec(line)?.[1] ?? []);
+}
+
 /** Splits a text into lines that include their line ends. */
 export function splitLines(text: string): string[] {
   return text.match(/[^\r\n]*(\r\n?|\n)|[^\r\n]+/g) ?? [];

@@ -2,6 +2,7 @@ import type { CatalogRequest } from "../api/generated";
 import { useState } from "preact/hooks";
 import { api, invalidInput, read } from "../api/http";
 import { ONCE, useReading } from "../api/live";
+import { checkPermission } from "../api/rights";
 import type { Coordinate } from "../api/types";
 import { ApplicationFields, readDetails } from "../components/new-file";
 import { ReleaseDialog } from "../release/release-dialog";
@@ -129,6 +130,8 @@ export function CloneDialog({ env, app }: { env: string; app?: string }) {
 async function reviewImport(archive: Archive, values: FormValues, describe: (app: string) => Promise<CatalogRequest>) {
   if (archive.files.length === 0) throw invalidInput(t.noFiles);
   const env = values.text("environment");
+  const forbidden = checkPermission({ environment: env }, "edit");
+  if (forbidden) throw invalidInput(`${env}: ${forbidden}`);
   const files = archive.files.map((file) => moveTo(values.text("application") || file.application, file));
   const { drafts, refused } = await planImport(env, { ...archive, files, copySecrets: values.has("copySecrets") });
   const unset = drafts.flatMap(({ file, unsetSecrets = [] }) =>

@@ -38,12 +38,14 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
   const step = (name: string, query?: Query) =>
     mutate<Change>("POST", api`envs/${env}/changes/${id}/${name}`, { query });
   const cannotEdit = checkPermission(files, "edit") ?? (author !== user && t.onlyAuthor);
+  const conflict = outdated && t.outdatedChange;
   const cannotApprove =
     checkPermission(files, "approve") ??
     ((author === user && t.ownChange) ||
       (change.callerIsCoauthor === true && t.ownValues) ||
       (approvers.includes(user) && t.alreadyApproved) ||
-      (reviewed !== change.digest && t.editedSinceOpened));
+      (reviewed !== change.digest && t.editedSinceOpened) ||
+      conflict);
   const cannotRelease = checkPermission(files, "release");
 
   const withdraw = () =>
@@ -104,7 +106,7 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
           <Button kind="danger" label={t.reject} blocked={checkPermission(files, "approve")} onClick={reject} />
         ))}
       {(submitted || state === "DRAFT") && !checkPermission(files, "release", "emergency") && (
-        <Button kind="danger" label={t.emergencyRelease} onClick={confirmEmergency} />
+        <Button kind="danger" label={t.emergencyRelease} blocked={conflict} onClick={confirmEmergency} />
       )}
       {state === "DRAFT" && (
         <>
@@ -130,7 +132,7 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
         <Button
           kind="primary"
           label={t.releaseAction}
-          blocked={cannotRelease ?? checkApprovals(change, needed) ?? (outdated && t.outdatedChange)}
+          blocked={cannotRelease ?? checkApprovals(change, needed) ?? conflict}
           onClick={release}
         />
       )}

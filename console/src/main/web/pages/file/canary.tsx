@@ -1,6 +1,5 @@
 import { countApprovals, useEnvironment } from "../../api/estate";
-import { filePath, readVersion } from "../../api/files";
-import { read } from "../../api/http";
+import { readVersion } from "../../api/files";
 import { checkPermission } from "../../api/rights";
 import type { CanaryRule, Coordinate } from "../../api/types";
 import { at } from "../../components/here";
@@ -22,13 +21,10 @@ export function CanaryRules({ file, stable, rules }: { file: Coordinate; stable:
   const needsDraft = t.canaryHelp;
   const needsApproval = countApprovals(useEnvironment(file.environment), [file]) > 0;
   const cannotEdit = needsApproval ? checkPermission(file, "edit") : checkPermission(file, "edit", "release");
-  // The draft starts from the canary's own base, so the editor offers to merge newer releases.
+  // A rule's release has the later writes of other keys, so it differs from the current one only in the rule's keys.
   const editValues = async ({ name, release }: CanaryRule) => {
-    const { from } = await read<{ from: number }>(`${filePath(file)}/diff`, {
-      query: { cluster: file.cluster, to: release, context: 0, keysUpToLines: 0 },
-    });
     const ruleBase = await readVersion(file, release);
-    openDrafts([{ file, base: await readVersion(file, from), content: ruleBase, rule: name, ruleBase }]);
+    openDrafts([{ file, base: await readVersion(file, stable), content: ruleBase, rule: name, ruleBase }]);
   };
   const remove = ({ name }: CanaryRule) =>
     confirmAction({

@@ -122,11 +122,12 @@ export function KeyEffects({ row, facts }: { row: KeyRow; facts: KeyFacts }) {
 }
 
 /** Says "live" only if instances reported it. Otherwise it says no more than that the release was delivered. */
-function KeyDelivery({ row, facts: { outcome, importers, unread } }: { row: KeyRow; facts: KeyFacts }) {
+function KeyDelivery({ row, facts: { outcome, importers, unread, canaries } }: { row: KeyRow; facts: KeyFacts }) {
   if (row.change) return <Pill tone="idle" label={t.notReleased} />;
   if (row.shadowed) return <small>{t.shadowed}</small>;
   if (!outcome || row.profile) return null;
-  if (outcome.instances + importers === 0) return <small>{t.noInstancesShort}</small>;
+  // The outcome does not count the instances of canary rules.
+  if (outcome.instances + importers === 0) return canaries.length > 0 ? null : <small>{t.noInstancesShort}</small>;
   const reports = [...outcome.keys, ...(outcome.earlierKeys ?? [])].filter(({ key }) => key === row.key);
   // After a rollback only the canaries report the key, although every instance uses its value.
   if (reports.some(({ effect, instances }) => effect !== "live" || instances >= outcome.applied))
@@ -137,7 +138,7 @@ function KeyDelivery({ row, facts: { outcome, importers, unread } }: { row: KeyR
         ))}
       </div>
     );
-  if (unread.has(row.key)) return <Pill tone="idle" label={t.neverRead} />;
+  if (unread.has(row.key)) return <Pill tone="idle" label={t.keyEffect.not_read} />;
   return <small>{outcome.instances > 0 ? t.deliveredTo(outcome.applied) : t.importingInstances(importers)}</small>;
 }
 

@@ -130,7 +130,7 @@ public record FilePermissions(List<Grant> grants) {
             if (allowed.test(verb)) continue;
             if (!allowed.test(Verb.READ)) throw absent();
             throw new AttuneException(
-                    ErrorCode.PERMISSION_DENIED, "This token may not do this here (needed: " + verb.word() + ").");
+                    ErrorCode.PERMISSION_DENIED, "You may not do this here (needed: " + verb.word() + ").");
         }
     }
 

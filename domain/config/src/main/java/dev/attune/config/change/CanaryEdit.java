@@ -37,7 +37,7 @@ public record CanaryEdit(
     public String describe() {
         if (rule == null) return "canary rule " + name + ": released to all instances, and removed";
         Audience audience = rule.audience();
-        return "canary rule " + name + ": only "
+        return "canary rule " + name + ": "
                 + BigDecimal.valueOf(audience.basisPoints(), 2)
                         .stripTrailingZeros()
                         .toPlainString() + "% of the instances"

@@ -93,11 +93,19 @@ final class TextMatcher {
             String scope = part.scope();
             part.keys().forEach((key, value) -> {
                 String shown = Secrets.mask(value);
-                if (matches(key) || matches(shown)) found.put(qualify(scope, key), shown);
+                if (matches(key) || matches(shown) || matchesEntry(scope, key, shown))
+                    found.put(qualify(scope, key), shown);
                 else if (!found.isEmpty()) found.remove(qualify(scope, key));
             });
         }
         return found;
+    }
+
+    /** Returns whether the text is a key as results show it: {@code PROFILE:KEY}, or {@code KEY: VALUE} with the start of the value. */
+    private boolean matchesEntry(String scope, String key, String value) {
+        String name = qualify(scope, key);
+        return (wanted.length() == name.length() || wanted.startsWith(": ", name.length()))
+                && (name + ": " + value).toLowerCase(Locale.ROOT).startsWith(wanted);
     }
 
     private static String qualify(String scope, String key) {

@@ -84,6 +84,6 @@ public final class RuleService {
 
     private static void requireAllFiles(Principal caller, String environment, List<String> applications) {
         if (!applications.stream().allMatch(each -> caller.rights().allowsAll(Verb.ADMIN, environment, each)))
-            throw new AttuneException(ErrorCode.PERMISSION_DENIED, "This token may not do this here (needed: admin).");
+            throw new AttuneException(ErrorCode.PERMISSION_DENIED, "You may not do this here (needed: admin).");
     }
 }

@@ -378,6 +378,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         api("POST", "envs/reviewed/apps/shop/files/a.txt/rollback?to=1", "");
         browser.sees("spring sale Outdated");
         browser.assertBlocked("Release…", "cannot be merged");
+        browser.assertBlocked("Emergency release", "cannot be merged");
 
         browser.click("Reject");
         browser.confirm("Reject");

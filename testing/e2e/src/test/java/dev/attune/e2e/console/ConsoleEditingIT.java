@@ -452,7 +452,7 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.turnTo("envs/night/apps/shop/files/a.properties?tab=gray");
         browser.click("New rule");
         browser.confirm("Request approval");
-        browser.sees("canary rule canary: only 10% of the instances");
+        browser.sees("canary rule canary: 10% of the instances");
 
         browser.click("Emergency release");
         browser.fill("Reason", "outage");

@@ -259,6 +259,54 @@ class ConsoleOperationsIT extends ConsoleFixture {
     }
 
     @Test
+    void editedPromotion_isNoLongerCalledPromoted() throws Exception {
+        server.put("edited", "shop", "a.yaml", "pool: 10\n");
+        server.put("unedited", "shop", "a.yaml", "pool: 10\n");
+        server.put("unedited", "shop", "a.yaml", "pool: 30\n");
+        api("PUT", "envs/edited/settings", "{\"approvals\": 1}");
+        browser.open("envs/edited/compare?from=unedited");
+        browser.click("Promote all");
+        browser.fill("Release note", "More connections");
+        browser.confirm("Request approval");
+        browser.sees("More connections (promoted from unedited");
+        browser.click("Withdraw");
+        browser.confirm("Withdraw");
+        setPool("500");
+        browser.click("Review and release");
+        browser.confirm("Request approval");
+
+        browser.sees("More connections Pending approval");
+    }
+
+    @Test
+    void editorWhoMayNotRelease_submitsARequest() throws Exception {
+        server.put("handed", "shop", "a.yaml", "pool: 10\n");
+        logIn(api("POST", "tokens", """
+                {"name": "editor", "role": "scoped",
+                 "grants": [{"environment": "handed", "application": "*", "verbs": ["read", "edit"]}]}""").path("token").asText());
+        browser.turnTo(file("handed"));
+        setPool("20");
+        assertThat(browser.text()).doesNotContain("Audit log");
+        browser.click("Review and release");
+        browser.confirm("Request approval");
+
+        browser.sees("Ready to release");
+        awaitContent(file("handed"), "pool: 10\n");
+    }
+
+    @Test
+    void valuesOfARule_areComparedWithTheCurrentRelease() throws Exception {
+        server.put("later", "shop", "a.yaml", "pool: 10\nlog: info\n");
+        api("PUT", file("later") + "/gray/trial", "{\"text\": \"pool: 20\\nlog: info\\n\", \"percent\": 10}");
+        server.put("later", "shop", "a.yaml", "pool: 15\nlog: debug\n");
+        browser.open(file("later") + "?tab=gray");
+        browser.click("Edit values");
+
+        browser.sees("15 20 Not released");
+        assertThat(browser.text()).contains("debug").doesNotContain("while you were editing", "info debug");
+    }
+
+    @Test
     void retriedPromotion_keepsItsAuthors() throws Exception {
         String ann = createPublisher("ann");
         server.put("retried", "shop", "a.yaml", "pool: 10\n");
@@ -306,7 +354,7 @@ class ConsoleOperationsIT extends ConsoleFixture {
         api("POST", change + "/submit", "");
         browser.prefer("zh", "light");
         browser.open(change);
-        browser.sees("灰度规则 canary：仅 100% 的实例");
+        browser.sees("灰度规则 canary：100% 的实例");
         browser.sees("可能仍可审批：Eve");
 
         browser.prefer("en", "light");

@@ -64,7 +64,7 @@ final class ApprovalWorkflowTest extends SharedNodeFixture {
                 author,
                 "canary",
                 "canary set canary/a/app.yaml east -f canary.yaml --percent 10 --label zone=east --submit");
-        assertThat(ok("change show canary " + set)).contains("canary rule east: only 10%", "zone=east", "+size: 9");
+        assertThat(ok("change show canary " + set)).contains("canary rule east: 10%", "zone=east", "+size: 9");
         exits(2, "change release canary " + set + " --strategy atomic");
         ok("change release canary " + set);
         ok("change release canary "

@@ -180,6 +180,7 @@ final class CatalogTest extends SharedNodeFixture {
 
         for (String text : new String[] {"db.host", "db.host ", " DB.host"})
             assertThat(search(text, "profiled")).containsExactly("db.host base", "eu:db.host paris");
+        assertThat(search("eu:db.host", "profiled")).containsExactly("eu:db.host paris");
         assertThat(search("paris", "profiled")).containsExactly("eu:db.host paris");
     }
 
@@ -214,6 +215,7 @@ final class CatalogTest extends SharedNodeFixture {
                         "pay.card.a 1",
                         "pay.a 1");
         assertThat(search("size=8", "once")).containsExactly("(line 6) size=8");
+        assertThat(search("pay.card.a: 1", "once")).containsExactly("pay.card.a 1");
     }
 
     /** Returns the rows without their files. */

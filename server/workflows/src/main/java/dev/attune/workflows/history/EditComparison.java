@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the keys that edits changed, by comparing their releases. One instance serves one page. Not thread-safe; blocks. */
 final class EditComparison {
@@ -35,6 +36,10 @@ final class EditComparison {
     private final String key;
     private long comparedBytes;
     private int listedKeys;
+    // Edits come newest first, so the next one often ends at the release from which the last one began.
+    private @Nullable Parsed lastBefore;
+
+    private record Parsed(Coordinate file, long release, Map<String, String> keys) {}
 
     /** @param key selects this key and the keys below it; empty for all */
     EditComparison(StoreView view, String key) {
@@ -124,7 +129,10 @@ final class EditComparison {
         Optional<StoredRelease> after = read(edit.file(), edit.after());
         if ((before.isEmpty() && edit.before() != 0) || (after.isEmpty() && edit.after() != 0)) return Optional.empty();
         String name = edit.file().file();
-        List<KeyDiff.Entry> keys = new ArrayList<>(KeyDiff.between(parse(name, before), parse(name, after)));
+        Map<String, String> newer = takeParsed(edit.file(), edit.after()).orElseGet(() -> parse(name, after));
+        Map<String, String> older = parse(name, before);
+        lastBefore = new Parsed(edit.file(), edit.before(), older);
+        List<KeyDiff.Entry> keys = new ArrayList<>(KeyDiff.between(older, newer));
         if (before.isPresent() && after.isPresent())
             keys.addAll(before.get().describeRedeclared(after.get(), name, NodeLimits.parsing()));
         after.or(() -> before)
@@ -132,6 +140,14 @@ final class EditComparison {
                         name, any.formatOf(name), toContent(before), toContent(after), NodeLimits.parsing())));
         comparedBytes += toContent(before).size() + toContent(after).size();
         return Optional.of(keys);
+    }
+
+    /** Drops the retained keys in either case, so that those of at most two releases are in memory. */
+    private Optional<Map<String, String>> takeParsed(Coordinate file, long release) {
+        Optional<Parsed> retained = Optional.ofNullable(lastBefore);
+        lastBefore = null;
+        return retained.filter(each -> each.file.equals(file) && each.release == release)
+                .map(Parsed::keys);
     }
 
     private Optional<StoredRelease> read(Coordinate file, long number) {

@@ -88,6 +88,24 @@ final class HistoryServiceTest {
     }
 
     @Test
+    void neighboringWritesOfOtherFiles_keepTheirOwnValues() {
+        Coordinate other = new Coordinate("prod", "billing", "default", FILE.file());
+        put("v=1", byPerson());
+        for (String content : List.of("v=a", "v=b"))
+            pipeline.write(
+                    new FileEdit.Put(other, ReleaseMetadata.ANY_BASE, Bytes.utf8(content)),
+                    byPerson(),
+                    List.of(),
+                    null);
+        put("v=2", byPerson());
+        put("v=3", byPerson());
+        pipeline.write(
+                new FileEdit.Put(other, ReleaseMetadata.ANY_BASE, Bytes.utf8("v=c")), byPerson(), List.of(), null);
+
+        assertThat(listValues("v", 0)).containsExactly("b>c", "2>3", "1>2", "a>b", "null>a", "null>1");
+    }
+
+    @Test
     void since_includesItsOwnTime() {
         for (int i = 1; i <= 3; i++) put("v=" + i, new ReleaseMetadata("ada", "", i, ReleaseMetadata.ANY_BASE));
 

@@ -24,6 +24,7 @@ public final class CommitAuthors {
     private static final Pattern AUTHOR =
             Pattern.compile("(?m)(?:^|; )([^;<\\n]*?)(?: <([^<>\\n]*)>)?, commit \\p{XDigit}{40}");
     private static final Pattern APPLIED = Pattern.compile("\\n\\n(?:.*?, c|C)ommit (\\p{XDigit}{40})");
+    private static final Pattern COMMIT_LINE = Pattern.compile("(?:^C|, c)ommit \\p{XDigit}{40}");
     // GitHub and GitLab put the account's number before its name.
     private static final Pattern PRIVATE_ADDRESS = Pattern.compile("(?:\\d+[+-])?([^@]+)@users\\.noreply\\..+");
     private static final String ANY_DOMAIN = "@*";
@@ -66,6 +67,14 @@ public final class CommitAuthors {
     /** Returns whether a name from {@link #find}, or that of a caller, means this user. */
     public static boolean matches(String name, String user) {
         return CallerNames.isSame(name, name.endsWith(ANY_DOMAIN) ? toLocalPart(user) + ANY_DOMAIN : user);
+    }
+
+    /** Returns the commits with their authors, as the message has them. */
+    public static List<String> listCommits(String message) {
+        return message.lines()
+                .skip(1)
+                .filter(line -> COMMIT_LINE.matcher(line).find())
+                .toList();
     }
 
     /** Returns the ID of the commit that was applied. */

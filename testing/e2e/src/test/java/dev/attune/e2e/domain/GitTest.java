@@ -70,6 +70,8 @@ final class GitTest extends SharedNodeFixture {
         assertThat(ok("history prod/orders/app.yaml -o json"))
                 .contains("Begin\\n\\nAna, commit ", "Repair")
                 .doesNotContain("Mistake");
+        assertThat(ok("history prod/orders --key size"))
+                .containsPattern(": Begin\\R  Ana, commit \\p{XDigit}{40}\\R  orders/");
         assertThat(watchOneRound(applyBranch("prod"))).doesNotContain("prod/orders");
         put("prod/orders/app.yaml", "size: 4\n");
         assertThat(watchOneRound(applyBranch("prod"))).contains("Keeps the manual edit of size");

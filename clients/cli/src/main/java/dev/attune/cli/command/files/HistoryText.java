@@ -9,6 +9,7 @@ import dev.attune.cli.command.support.ApiWords;
 import dev.attune.cli.command.support.CourseText;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.SafeText;
+import dev.attune.config.change.CommitAuthors;
 import dev.attune.config.record.Excerpts;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
@@ -61,6 +62,7 @@ final class HistoryText {
                         .findFirst()
                         .map(first -> ": " + TimeFormatter.localizeMessage(first))
                         .orElse(""));
+        CommitAuthors.listCommits(write.message()).forEach(each -> lines.add("  " + each));
         for (HistoryPage.File file : write.files()) {
             lines.add("  " + describe(file));
             List<DiffResponse.Key> keys = ApiValues.orEmpty(file.keys());

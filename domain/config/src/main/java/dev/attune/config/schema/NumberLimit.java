@@ -1,7 +1,9 @@
 package dev.attune.config.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.networknt.schema.JsonNodePath;
 import com.networknt.schema.JsonSchemaException;
+import dev.attune.config.record.Excerpts;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,6 +14,7 @@ final class NumberLimit {
 
     // The limit of the JSON and TOML parsers. The other formats keep longer numbers as text.
     private static final int DIGITS_MAX = 1000;
+    private static final int LOCATION_LENGTH_MAX = 100;
 
     private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9.]++(?:[eE][+-]?[0-9]++)?");
     private static final Pattern SCIENTIFIC = Pattern.compile("[+-]?[0-9.]++[eE][+-]?([0-9]++)");
@@ -28,9 +31,10 @@ final class NumberLimit {
     }
 
     /** Checks the length of a string that may be read as a number. */
-    static void checkDigits(String text) {
-        if (text.length() > DIGITS_MAX && NUMBER.matcher(text).matches())
-            throw new JsonSchemaException("a number is longer than " + DIGITS_MAX + " characters");
+    static void checkDigits(String text, JsonNodePath location) {
+        if (text.length() <= DIGITS_MAX || !NUMBER.matcher(text).matches()) return;
+        String problem = "a number is longer than " + DIGITS_MAX + " characters";
+        throw new JsonSchemaException(Excerpts.truncate(location.toString(), LOCATION_LENGTH_MAX) + ": " + problem);
     }
 
     /** Checks the exponent of a string that may be read as a number. */

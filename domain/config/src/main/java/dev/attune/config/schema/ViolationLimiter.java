@@ -143,7 +143,7 @@ record ViolationLimiter(JsonValidator target, int subschemas, boolean limited) i
     @Override
     public Set<ValidationMessage> validate(
             ExecutionContext context, JsonNode node, JsonNode root, JsonNodePath location) {
-        if (node.isTextual() && NUMERIC.contains(getKeyword())) NumberLimit.checkDigits(node.textValue());
+        if (node.isTextual() && NUMERIC.contains(getKeyword())) NumberLimit.checkDigits(node.textValue(), location);
         if (EXPANDING.contains(getKeyword())) checkNumbers(context, node);
         if (target instanceof FormatValidator format
                 && COSTLY_FORMATS.contains(format.getSchemaNode().asText())) {

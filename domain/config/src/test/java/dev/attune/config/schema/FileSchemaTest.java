@@ -48,6 +48,14 @@ final class FileSchemaTest {
     }
 
     @Test
+    void numberWithTooManyDigits_isNamedByItsKey() {
+        Document file = Document.read("a.properties", Bytes.utf8("pool.size=" + "7".repeat(1_001)));
+
+        assertThatThrownBy(() -> schema(SCHEMA).check(file))
+                .hasMessageContaining("schema: /pool/size: a number is longer than 1000 characters");
+    }
+
+    @Test
     void longDigits_areTextUnlessTheSchemaComputesWithThem() {
         FileSchema schema = schema("{\"properties\":{\"a\":{\"type\":\"string\"},\"b\":{\"minimum\":9}}}");
         Document file =

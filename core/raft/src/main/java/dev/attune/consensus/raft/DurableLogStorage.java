@@ -131,8 +131,11 @@ final class DurableLogStorage implements LogStorage {
     public boolean truncatePrefix(long firstIndexKept) {
         boolean done = files.write("cutting the log's head", log -> {
             Bounds bounds = log.bounds();
-            if (firstIndexKept > bounds.first())
+            if (firstIndexKept > bounds.first()) {
                 log.truncate(firstIndexKept, Math.max(bounds.last(), firstIndexKept - 1));
+                // The sync deletes the segments. On a full disk, no append may follow to do that.
+                log.sync();
+            }
         });
         // Retain the newest compacted membership, because it may still be in effect.
         Long newest = memberships.lowerKey(firstIndexKept);

@@ -601,7 +601,11 @@ public final class AttuneNode implements AutoCloseable {
     private MemberHealth.Upkeep upkeep() {
         return new MemberHealth.Upkeep(
                 clock.millis(),
-                core.stalls().findStall().or(core::notCurrent).orElse(""),
+                core.stalls()
+                        .findStall()
+                        .or(core::notCurrent)
+                        .or(core::findUnfinishedJoin)
+                        .orElse(""),
                 renewal.earliestExpiryMillis(),
                 backups.map(BackupSchedule::state).orElse(MemberHealth.Backups.NONE),
                 Optional.of(secretKeys.keys().fingerprints()),

@@ -66,6 +66,7 @@ import java.util.function.Supplier;
 public final class NodeCore implements AutoCloseable {
     private static final long HASH_CHECK_SECONDS = 15;
     private static final Duration RECENT = Duration.ofMinutes(5);
+    private static final String REPLICA_CATCHING_UP = "the read replica is catching up";
 
     private final StateHost host;
     private final ReplicatedLog log;
@@ -196,7 +197,7 @@ public final class NodeCore implements AutoCloseable {
         threads.timer().scheduleWithFixedDelay(() -> leaders.observe(log.status()), 1, 1, TimeUnit.SECONDS);
         FullDiskMonitor disk = new FullDiskMonitor(room);
         threads.timer().scheduleWithFixedDelay(disk::poll, 1, FullDiskMonitor.EVERY_SECONDS, TimeUnit.SECONDS);
-        DiskReclaim space = new DiskReclaim(host, log);
+        DiskReclaim space = new DiskReclaim(host, log, room);
         threads.timer()
                 .scheduleWithFixedDelay(
                         space::poll, DiskReclaim.EVERY_SECONDS, DiskReclaim.EVERY_SECONDS, TimeUnit.SECONDS);
@@ -238,6 +239,10 @@ public final class NodeCore implements AutoCloseable {
         return leaderless;
     }
 
+    ReplicatedLog log() {
+        return log;
+    }
+
     StallMonitor stalls() {
         return stalls;
     }
@@ -249,6 +254,14 @@ public final class NodeCore implements AutoCloseable {
     /** Returns why the node cannot serve current data. A read replica that is cut off is ready, but not current. */
     Optional<String> notCurrent() {
         return notReady().or(replica::describeStaleness);
+    }
+
+    /** Returns a reason until a joining read replica has stored its placement. Other members take it for a future voter until then. */
+    Optional<String> findUnfinishedJoin() {
+        if (!replica.isReplica() || log.status().role() != LogStatus.Role.LEARNER) return Optional.empty();
+        boolean stored = inspect(read -> read.apply(KeyRange.key(Member.key(self)))).stream()
+                .anyMatch(own -> Member.of(own.key(), own.value()).placement().replica());
+        return stored ? Optional.empty() : Optional.of(REPLICA_CATCHING_UP);
     }
 
     /** This member's view of the log. */
@@ -322,7 +335,7 @@ public final class NodeCore implements AutoCloseable {
                     .filter(own -> own.placement().replica())
                     .isPresent();
             if (replica.isReady(caughtUpBefore && status.leader().isEmpty())) return Optional.empty();
-            if (status.leader().isPresent()) return Optional.of("the read replica is catching up");
+            if (status.leader().isPresent()) return Optional.of(REPLICA_CATCHING_UP);
         }
         if (status.leader().isEmpty() || removed)
             return Optional.of("no leader"

@@ -9,10 +9,12 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.Operation;
 import dev.attune.server.options.Engine;
 import dev.attune.server.options.NodeOptions;
+import dev.attune.server.state.DiskReclaim;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.Callers;
 import dev.attune.services.history.HistoryCompactor;
 import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.storage.disk.DiskRoom;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -35,6 +37,7 @@ final class DiskReclaimTest {
     private static final int VALUE_BYTES = 1 << 20;
     // The log's segments, which are made ahead, are most of it.
     private static final long SMALL_BYTES = 80L << 20;
+    private static final long SEGMENT_BYTES = 16L << 20;
 
     @TempDir
     private Path directory;
@@ -63,6 +66,41 @@ final class DiskReclaimTest {
 
             assertThat(backupBytes(node)).isLessThan(2L * VALUE_BYTES);
             await().atMost(Duration.ofMinutes(4)).until(() -> FileTrees.size(directory) <= SMALL_BYTES);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource(TestedEngines.SOURCE)
+    @Timeout(300)
+    void smallCompaction_freesALogSegment_onlyOnAFullDisk(Engine engine) throws Exception {
+        NodeOptions options =
+                NodeOptions.single(new MemberId("n1"), directory, 0, 0).withEngine(engine);
+        try (AttuneNode node = AttuneNode.start(options, cause -> {})) {
+            node.ready().get(60, TimeUnit.SECONDS);
+            NodeCore core = node.core();
+            KeyspaceClient store = new KeyspaceClient(core.keyspace());
+            Bytes key = Bytes.utf8("k");
+            List<Operation> small = List.of(Operation.Put.of(key, Bytes.utf8("v")));
+            List<Operation> large = List.of(Operation.Put.of(key, Bytes.wrap(new byte[VALUE_BYTES])));
+            // The branch that does not run takes space only in the log.
+            for (int i = 0; i < 20; i++) store.run(new Operation.Txn(List.of(), small, large));
+            Clock clock = Clock.systemUTC();
+            new HistoryCompactor(core.keyspace(), core::compactedRevision, new Audit(clock), clock)
+                    .forget(Callers.administrator("ada"));
+            AtomicLong free = new AtomicLong(100);
+            var reclaim = new DiskReclaim(core.host(), core.log(), new DiskRoom(directory, free::get, 100, 0));
+
+            await().during(Duration.ofSeconds(1)).atMost(Duration.ofMinutes(1)).until(() -> {
+                reclaim.poll();
+                return FileTrees.size(directory) >= 3 * SEGMENT_BYTES;
+            });
+            free.set(99);
+            await().pollInterval(Duration.ofSeconds(DiskReclaim.EVERY_SECONDS))
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> {
+                        reclaim.poll();
+                        return FileTrees.size(directory) < 3 * SEGMENT_BYTES;
+                    });
         }
     }
 

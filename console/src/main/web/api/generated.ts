@@ -2508,10 +2508,10 @@ export interface components {
             size: number;
         };
         RetentionResponse: {
-            /** @description The value of from for the next request; absent at the end. */
-            next?: string;
             /** Format: int32 */
             removed: number;
+            /** @description The value of from for the next request; absent at the end. */
+            next?: string;
         };
         RevokedAccess: {
             /** @description Whether a local user was deleted. */

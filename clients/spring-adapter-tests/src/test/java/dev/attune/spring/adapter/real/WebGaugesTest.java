@@ -53,6 +53,9 @@ import reactor.core.publisher.Mono;
 @Tag("full")
 class WebGaugesTest {
     private static final int SECURITY_FILTER_ORDER = -100;
+    // Jetty loses a timeout that expires before it has stored the timer, and then never ends the request.
+    private static final int ASYNC_TIMEOUT_MILLIS = 2_000;
+    private static final int READ_TIMEOUT_MILLIS = 120_000;
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -95,7 +98,7 @@ class WebGaugesTest {
                                 else async.complete();
                             });
                         }
-                        case "/times-out" -> request.startAsync().setTimeout(1);
+                        case "/times-out" -> request.startAsync().setTimeout(ASYNC_TIMEOUT_MILLIS);
                         case "/completes-at-once" -> request.startAsync().complete();
                         case "/sends-error" -> response.sendError(503);
                         case "/throws" -> throw new IllegalStateException("broken");
@@ -261,6 +264,7 @@ class WebGaugesTest {
     private static Socket sendRaw(RunningApplication application, String path, String headers) throws IOException {
         int port = application.context().getEnvironment().getRequiredProperty("local.server.port", Integer.class);
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket.setSoTimeout(READ_TIMEOUT_MILLIS);
         String request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n" + headers + "\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         return socket;

@@ -264,7 +264,8 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
         <plugin>
-          <!-- Sets attune.build to the version and the commit, or to the version alone without Git or a .git of this project. -->
+          <!-- Sets attune.build to the version and the commit, or to the version alone without Git or a .git of this project.
+               It warns about every property that Maven already has, so .mvn/jvm.config turns its warnings off. -->
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version>
           <executions>
             <execution>

@@ -50,7 +50,16 @@ export function WriteTable({ writes, app, mixed, withoutRollback }: Props) {
         rowKey={({ revision, time }) => revision || time}
         empty={t.nothingThen}
         columns={[
-          { title: t.time, kind: "narrow soft", cell: ({ time }) => <Time at={time} /> },
+          {
+            title: t.time,
+            kind: "narrow soft",
+            cell: ({ time, revision }) => (
+              <>
+                <Time at={time} />
+                {revision > 0 && <small class="block">{t.writeNumber(revision)}</small>}
+              </>
+            ),
+          },
           {
             title: t.status,
             kind: "narrow",

@@ -61,6 +61,7 @@ export function RolloutPage({ env, number }: { env: string; number: number }) {
   const crumbs = [
     { name: t.rollouts, to: at.section(env, "rollouts") },
     { name: rollout ? `#${number} · ${describeFiles(rollout.files)}` : `#${number}` },
+    ...(rollout?.write ? [{ name: t.writeNumber(rollout.write) }] : []),
     ...(rollout?.change ? [{ name: t.change, to: at.change(env, rollout.change) }] : []),
   ];
   return (

@@ -26,6 +26,20 @@ class ConsoleUndoIT extends ConsoleFixture {
     }
 
     @Test
+    void timelineAndRolloutPage_nameAWriteByTheSameNumber() throws Exception {
+        server.put("numbered", "shop", "a.yaml", "v: 1\n");
+        api("POST", "envs/numbered/rollouts", """
+                {"strategy": "atomic", "files": [{"application": "shop", "file": "a.yaml", "text": "v: 2"}]}""");
+        String write = "Write " + api("GET", "envs/numbered/rollouts/1", "").path("write");
+        browser.open("envs/numbered/timeline");
+
+        browser.sees(write + " Released");
+        browser.click("Rollout 1");
+        browser.sees("#1 · shop");
+        browser.sees(write);
+    }
+
+    @Test
     void rollbackToATime_warnsOfTheEmergency_withoutScrolling() throws Exception {
         prepareIncident("all");
         browser.clickInRow("Larger pool", "Undo this and later");

@@ -20,7 +20,6 @@ record RepeatedParts(String file, List<Entry> entries) {
     /** @param known false if the edit's releases are gone, so that any change counts */
     record Entry(StoppedWrite stop, StoppedEdit.Repeat repeat, boolean known) {
         private String describe() {
-            if (!known) return "cannot be checked without releases " + stop.before() + " to " + stop.after();
             return repeat.action().name().toLowerCase(Locale.ROOT) + " `" + repeat.line() + "`";
         }
     }
@@ -39,6 +38,19 @@ record RepeatedParts(String file, List<Entry> entries) {
 
     /** Fails with {@code FAILED_PRECONDITION} if there is a part. */
     void requireNone() {
+        // The option for an unknown edit would also release the known ones, so those come first.
+        retain(Entry::known).requireNoneKnown();
+        if (entries.isEmpty()) return;
+        throw new AttuneException(
+                ErrorCode.FAILED_PRECONDITION,
+                "This " + describeUnknown() + ". Make sure that the source "
+                        + (entries.get(0).stop.kind() == StoppedWrite.Kind.EMERGENCY
+                                ? "has its values. Then run apply or promote once with --undo-emergency "
+                                : "no longer has that edit. Then run apply or promote once with --undo-rollback ")
+                        + file + ".");
+    }
+
+    private void requireNoneKnown() {
         if (entries.isEmpty()) return;
         String advice = entries.get(0).stop.advice();
         String key = listNames().size() == 1 ? listNames().get(0) : "KEY";
@@ -59,11 +71,30 @@ record RepeatedParts(String file, List<Entry> entries) {
     }
 
     Optional<CodedWarning> toWarning() {
+        return retain(Entry::known)
+                .warnOfKnown()
+                .or(() -> entries.stream().findFirst().map(first -> switch (first.stop.kind()) {
+                    case ROLLOUT, OVERRIDDEN -> WarningCode.STOPPED_VALUE.with(describeUnknown());
+                    case UNDO, ROLLBACK, EMERGENCY -> WarningCode.EMERGENCY_UNDONE.with(describeUnknown());
+                }));
+    }
+
+    private Optional<CodedWarning> warnOfKnown() {
         return entries.stream().findFirst().map(first -> switch (first.stop.kind()) {
             case ROLLOUT, OVERRIDDEN -> WarningCode.STOPPED_VALUE.with("releases the stopped value of " + describe());
             case UNDO, ROLLBACK -> WarningCode.EMERGENCY_UNDONE.with("releases the undone value of " + describe());
             case EMERGENCY -> WarningCode.EMERGENCY_UNDONE.with("undoes the emergency release of " + describe());
         });
+    }
+
+    private String describeUnknown() {
+        StoppedWrite stop = entries.get(0).stop;
+        String edit = switch (stop.kind()) {
+            case ROLLOUT, OVERRIDDEN -> "the stopped edit of " + file + " " + stop.origin();
+            case UNDO, ROLLBACK -> "the edit of " + file + " that was undone " + stop.origin();
+            case EMERGENCY -> "the emergency release of " + file + " " + stop.origin();
+        };
+        return "cannot be compared with " + edit + ", because one of its releases was purged or pruned";
     }
 
     private String describe() {

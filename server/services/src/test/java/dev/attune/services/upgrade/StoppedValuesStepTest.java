@@ -99,7 +99,7 @@ final class StoppedValuesStepTest {
                 .singleElement()
                 .satisfies(note -> assertThat(note.what()).contains(FILE.toString()))
                 .satisfies(note -> assertThat(note.next()).contains("--undo-rollback " + FILE.file()));
-        assertThatThrownBy(() -> check("size=9\n")).hasMessageContaining("cannot be checked");
+        assertThatThrownBy(() -> check("size=9\n")).hasMessageContaining("cannot be compared");
         check("size=9\n", FILE.file());
     }
 

@@ -78,9 +78,26 @@ final class StoppedEditsTest extends VotingFixture {
         releaseAndUndo("size=10\n", "size=10\npassword=exposed\n", "");
         ok("file purge " + file + " 3 -m leak");
 
-        assertThat(apply(2, "size=11\n", "")).contains("cannot be checked", "--undo-rollback app.properties");
+        apply(2, "size=10\npassword=exposed\n", " --self-heal");
+        assertThat(apply(2, "size=11\n", ""))
+                .contains("was purged or pruned", "run apply or promote once with --undo-rollback app.properties")
+                .doesNotContain("would release", "expected: a source without");
         apply(0, "size=10\n", "");
         apply(0, "size=11\n", "");
+    }
+
+    @Test
+    void purgedEdit_needsTheOptionOnce_whichIsNotAdvisedWhileAnotherEditIsRepeated() throws IOException {
+        releaseAndUndo("size=10\n", "size=10\npassword=exposed\n", "");
+        ok("file purge " + file + " 3 -m leak");
+        ok("set " + file + " size 99");
+        ok("rollback " + file);
+
+        assertThat(apply(2, "size=99\n", "")).contains("--undo-rollback size)").doesNotContain("purged");
+        assertThat(apply(0, "size=11\n", " --undo-rollback app.properties"))
+                .contains("cannot be compared")
+                .doesNotContain("releases the undone value");
+        assertThat(apply(0, "size=12\n", "")).doesNotContain("warning");
     }
 
     @Test

@@ -1,5 +1,6 @@
 import "./advice";
 import "./archive";
+import "./audit";
 import "./bake";
 import "./components";
 import "./conflicts";

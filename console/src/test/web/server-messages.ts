@@ -23,6 +23,7 @@ test("only a live key is said to be in effect", () => {
 });
 
 test("messages that are composed of others are translated in all parts", () => {
+  equal(toChinese("closed by ann: not needed"), "由 ann 关闭：not needed");
   equal(
     toChinese(
       "2026-01-01 10:00:00Z pool r1-28ab828e changes pool.size from 10 to 12 (+20 %), as the goal is missed: measured 0.3, goal below 0.2.",

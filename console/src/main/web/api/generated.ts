@@ -256,6 +256,8 @@ export interface components {
             undoneBy?: string;
             /** @description refused, rolled-back or not-released, if an approved change was not released. The note says why. */
             failure?: string;
+            /** @description True if it is REJECTED because it was closed or superseded, and not by a reviewer. The note says which. */
+            closed?: boolean;
         };
         ChangeDetailsCanaryDiff: {
             keys: components["schemas"]["DiffResponseKey"][];
@@ -285,6 +287,8 @@ export interface components {
             undoneBy?: string;
             /** @description refused, rolled-back or not-released, if an approved change was not released. The note says why. */
             failure?: string;
+            /** @description True if it is REJECTED because it was closed or superseded, and not by a reviewer. The note says which. */
+            closed?: boolean;
         };
         ChangeInfoEdit: {
             application: string;
@@ -2102,6 +2106,8 @@ export interface components {
             undoneBy?: string;
             /** @description refused, rolled-back or not-released, if an approved change was not released. The note says why. */
             failure?: string;
+            /** @description True if it is REJECTED because it was closed or superseded, and not by a reviewer. The note says which. */
+            closed?: boolean;
         };
         OverviewResponseRejectedRelease: {
             environment: string;

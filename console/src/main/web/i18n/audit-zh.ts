@@ -37,6 +37,7 @@ const VERBS: Record<string, string> = {
   approve: "批准",
   emergency: "紧急发布",
   intended: "声明效果符合预期",
+  close: "关闭",
   comment: "评论",
   create: "创建",
   edit: "编辑",

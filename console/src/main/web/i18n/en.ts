@@ -634,6 +634,7 @@ export const en = {
   rollbackChangesSecret: (file: string) => `This undo changes a secret of ${file}.`,
   closeRequest: "Close request",
   closeRequestEffect: "The request is closed, and nothing is released.",
+  requestClosed: "Closed",
   fedBySource: (source: string, path: string) =>
     `This file was applied from ${path} in ${source}. An edit that is made here stays until that source changes the same keys.`,
   rollbackKept: (keys: string) =>
@@ -653,7 +654,7 @@ export const en = {
   exposedReleases: (keys: string, releases: string) => `Earlier releases still show ${keys} in plaintext: ${releases}.`,
   purgeReleases: "Purge releases",
   purgeEffect:
-    "Deletes these releases permanently, so that nobody can read them or restore them. Backups keep them, so change the secret too. If one of them was undone or stopped, a later apply of this file may be refused.",
+    "Deletes these releases permanently, so that nobody can read them or restore them. Backups keep them, so change the secret too. If one of them was undone or stopped, the next apply that changes this file needs --undo-rollback with the file's name.",
   releaseAction: "Release…",
   reviewedAgain: "I have reviewed the edits",
   due: (time: string) => `Scheduled for ${time}.`,
@@ -832,7 +833,7 @@ export const en = {
   schemaHelp: "A schema file in this application. Invalid content cannot be released.",
   environmentKeys: "Environment-specific keys",
   environmentKeysHelp: "Never promoted to another environment. For example: db.url, redis.*",
-  publicHelp: "Other applications may import this file",
+  public: "Other applications may import this file",
   newSecret: "New secret value",
   revealAudited: "The audit log records that you revealed this value.",
   reveal: "Reveal",
@@ -1147,7 +1148,7 @@ export const en = {
   guardFiresOn: "Alert or condition",
   removeGuardEffect: "It will not stop or undo a write any more.",
   noProtectedApplications: "No applications yet",
-  protectEnvironment: "Test each write on one canary first, and undo it if an application gets worse",
+  protect: "Test each write on one canary first, and undo it if an application gets worse",
   waitingForCanary: "Waiting for the canary of an earlier write",
   bakingUntil: (time: string) => `Baking until ${time}`,
   bakeResults: { "no-harm-seen": "No harm seen", worse: "Worse", "not-judged": "Not judged" },

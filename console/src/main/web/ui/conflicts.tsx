@@ -56,8 +56,9 @@ export function applyEdit<T extends object>(current: T, { shown, edited, values,
 }
 
 /** A field has the name of its label's text. */
-function nameField(field: string): string {
-  const label: unknown = field === "grants" ? t.permissions : t[field as keyof typeof t];
+export function nameField(field: string): string {
+  const word = { grants: "permissions", guards: "protectionGuards" }[field] ?? field;
+  const label: unknown = t[word as keyof typeof t];
   return typeof label === "string" ? label : field;
 }
 

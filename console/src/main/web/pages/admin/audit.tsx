@@ -3,6 +3,7 @@ import { read } from "../../api/http";
 import { ONCE, useReading } from "../../api/live";
 import type { AuditRecord, Coordinate, Releases } from "../../api/types";
 import { at, setQuery } from "../../components/here";
+import { ValueChange } from "../../components/values";
 import { Card } from "../../ui/card";
 import { Field, matchesFilter } from "../../ui/fields";
 import { Page } from "../../ui/page";
@@ -24,6 +25,7 @@ import {
   type AuditedFile,
 } from "./audit-rows";
 import { useAuditSearch } from "./audit-search";
+import { findSettingField, listSettingEdits } from "./audit-settings";
 
 const ACTIONS = ["secret.read", "file.", "change.", "token.", "group.", "user.", "login"];
 
@@ -41,7 +43,7 @@ export function AuditPage({ query }: { query: URLSearchParams }) {
   const [page, left] = useAuditSearch({
     who,
     action: codes ?? action,
-    text: target,
+    text: findSettingField(target) ?? target,
     from: parseLocalTime(from),
     to: parseLocalTime(to),
     before,
@@ -142,6 +144,7 @@ function Target({ row }: { row: AuditRow }) {
   const [files, more] = usePortion(listAuditedFiles(row), 5);
   const [env = "", id, ...others] = row.target.split("/");
   const isChange = row.action.startsWith("change.") && id && others.length === 0;
+  const settings = listSettingEdits(row);
   return (
     <>
       {files.map((named) => (
@@ -149,13 +152,20 @@ function Target({ row }: { row: AuditRow }) {
       ))}
       {more}
       {files.length === 0 && (isChange ? <a href={at.change(env, id)}>{row.target}</a> : row.target)}
-      <small class="block">
-        {row.rollout
-          ? row.detail
-          : row.action.startsWith("tune.")
-            ? trimSentence(row.detail)
-            : translateMessage(row.detail)}
-      </small>
+      {settings.map(({ label, ...values }) => (
+        <small class="block" title={row.detail}>
+          {label}: <ValueChange {...values} />
+        </small>
+      ))}
+      {settings.length === 0 && (
+        <small class="block">
+          {row.rollout
+            ? row.detail
+            : row.action.startsWith("tune.")
+              ? trimSentence(row.detail)
+              : translateMessage(row.detail)}
+        </small>
+      )}
       {row.rollout && <RolloutSteps steps={row.rollout.steps} />}
     </>
   );

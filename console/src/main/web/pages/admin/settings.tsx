@@ -143,7 +143,7 @@ function ProtectionForm(form: FormProps) {
       {({ protect, untestedKeys }) => (
         <>
           <Checkbox name="protect" defaultChecked={protect === true}>
-            {t.protectEnvironment}
+            {t.protect}
           </Checkbox>
           <Field
             name="untestedKeys"

@@ -8,7 +8,7 @@ import { checkPermission, currentUser } from "../../api/rights";
 import type { Change, ChangeDetails, Coordinate } from "../../api/types";
 import { at, go } from "../../components/here";
 import { openDrafts, type Draft } from "../../components/drafts";
-import { PlanFields, TimeFields, toPlan, type Plan } from "../../release/plan";
+import { PlanFields, TimeFields, toPlan } from "../../release/plan";
 import { releaseLabel } from "../../release/release-dialog";
 import { releaseChange, releaseInEmergency } from "../../release/submit";
 import { isSameContent } from "../../text/content";
@@ -87,20 +87,13 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
   const needed = countApprovals(useEnvironment(env), files);
   // A canary rule takes no rollout, and an approval covers the strategy.
   const fixedPlan = change.edits.some((edit) => edit.canary) || needed > 0;
-  const release = () =>
-    openDialog(
-      fixedPlan ? (
-        <ReleaseAsApprovedDialog env={env} change={change} />
-      ) : (
-        <ReleaseChangeDialog env={env} change={change} files={files} />
-      ),
-    );
+  const release = () => openDialog(<ReleaseChangeDialog {...{ env, change, files, fixedPlan }} />);
   const submitted = state === "REVIEW" || state === "APPROVED";
   return (
     <>
       {submitted && <Button label={t.withdraw} blocked={cannotEdit} onClick={withdraw} />}
       {(submitted || state === "DRAFT") &&
-        (author === user && checkPermission(files, "approve") ? (
+        (author === user ? (
           <Button kind="danger" label={t.closeRequest} blocked={cannotEdit} onClick={close} />
         ) : (
           <Button kind="danger" label={t.reject} blocked={checkPermission(files, "approve")} onClick={reject} />
@@ -176,15 +169,19 @@ async function openCanary(env: string, edit: Change["edits"][number]): Promise<v
   else openDrafts([{ file, base, content, rule: edit.canary }]);
 }
 
-async function releaseAndShow(env: string, id: string, plan: Plan): Promise<void> {
-  const isOpen = watchDialog();
-  const page = await releaseChange(env, id, plan);
-  if (isOpen()) go(page);
+interface ReleaseProps extends Pick<Props, "env" | "change"> {
+  files: Coordinate[];
+  /** Whether only the time of the release can be chosen. */
+  fixedPlan: boolean;
 }
 
-function ReleaseAsApprovedDialog({ env, change }: { env: string; change: ChangeDetails }) {
+function ReleaseChangeDialog({ env, change, files, fixedPlan }: ReleaseProps) {
   const [plan, setPlan] = useState(() => toPlan(change));
-  const submit = () => releaseAndShow(env, change.id, plan);
+  const submit = async () => {
+    const isOpen = watchDialog();
+    const page = await releaseChange(env, change.id, plan);
+    if (isOpen()) go(page);
+  };
   return (
     <GatedDialog
       env={env}
@@ -194,25 +191,15 @@ function ReleaseAsApprovedDialog({ env, change }: { env: string; change: ChangeD
       action={releaseLabel(env, plan)}
       onSubmit={submit}
     >
-      <p>{t.releaseApproved}</p>
-      <PlanSummary rollout={change.rollout ?? {}} />
-      {!change.releaseAt && <TimeFields plan={plan} onChange={setPlan} />}
-    </GatedDialog>
-  );
-}
-
-function ReleaseChangeDialog({ env, change, files }: { env: string; change: ChangeDetails; files: Coordinate[] }) {
-  const [plan, setPlan] = useState(() => toPlan(change));
-  return (
-    <GatedDialog
-      env={env}
-      exempt={plan.due !== undefined}
-      large
-      title={t.releaseTo(env)}
-      action={releaseLabel(env, plan)}
-      onSubmit={() => releaseAndShow(env, change.id, plan)}
-    >
-      <PlanFields files={files} plan={plan} onChange={setPlan} />
+      {fixedPlan ? (
+        <>
+          <p>{t.releaseApproved}</p>
+          <PlanSummary rollout={change.rollout ?? {}} />
+          {!change.releaseAt && <TimeFields plan={plan} onChange={setPlan} />}
+        </>
+      ) : (
+        <PlanFields files={files} plan={plan} onChange={setPlan} />
+      )}
     </GatedDialog>
   );
 }

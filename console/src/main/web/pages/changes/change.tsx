@@ -23,7 +23,7 @@ import { usePortion } from "../../ui/portion";
 import { Shown } from "../../ui/shown";
 import { Notice, Pill } from "../../ui/status";
 import { Ago, fully } from "../../ui/time";
-import { localize } from "../../i18n/server";
+import { localize, translateMessage } from "../../i18n/server";
 import { t } from "../../i18n/words";
 import { ReleaseEffects } from "../file/key-facts";
 import { editedContent } from "./edits";
@@ -81,14 +81,14 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
             {state === "REVIEW" && change!.callerIsCoauthor && <Notice tone="active">{t.needsOtherApprover}</Notice>}
             {state === "REJECTED" ? (
               <Notice
-                tone="failed"
+                tone={change!.closed ? "idle" : "failed"}
                 action={
                   !checkAdministrator() && (
                     <Button label={t.audit} href={withQuery(at.audit, { target: `${env}/${id}` })} />
                   )
                 }
               >
-                {note || t.changeStates.REJECTED}
+                {change!.closed ? translateMessage(note) : note || t.changeStates.REJECTED}
               </Notice>
             ) : (
               note && <Notice tone="warning">{localize(note)}</Notice>

@@ -28,7 +28,8 @@ export function wasRolledBack({ failure }: Pick<Change, "failure">): boolean {
   return failure === "rolled-back";
 }
 
-export function changeStatus({ state, due, failure, outdated, undoneBy }: Change): Status {
+export function changeStatus({ state, due, failure, outdated, undoneBy, closed }: Change): Status {
+  if (closed) return { tone: "idle", label: t.requestClosed };
   if (undoneBy) return { tone: "reverted", label: t.undone };
   if (wasRolledBack({ failure })) return { tone: "reverted", label: t.stoppedOrUndone };
   if (outdated) return { tone: "warning", label: t.outdated };

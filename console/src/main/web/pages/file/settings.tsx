@@ -39,7 +39,7 @@ export function FileSettingsForm({ file }: { file: Coordinate }) {
                   />
                 </div>
                 <Checkbox name="public" defaultChecked={settings.public}>
-                  {t.publicHelp}
+                  {t.public}
                 </Checkbox>
               </>
             )}

@@ -26,7 +26,11 @@ public record ChangeInfo(
 
         @JsonPropertyDescription(
                 "refused, rolled-back or not-released, if an approved change was not released. The note says why.")
-        @Nullable String failure) {
+        @Nullable String failure,
+
+        @JsonPropertyDescription(
+                "True if it is REJECTED because it was closed or superseded, and not by a reviewer. The note says which.")
+        @Nullable Boolean closed) {
     /** The edit of one file. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Edit(

@@ -22,6 +22,9 @@ public final class ChangeFlow {
     private static final String REFUSED_NOTE = "refused: ";
     private static final Pattern ROLLED_BACK_NOTE =
             Pattern.compile(ROLLOUT_NOTE + "\\d+ (?:stopped|undone|rolled back)");
+    // Likewise, only its note distinguishes a closed change from a rejected one.
+    private static final Pattern CLOSED_NOTE =
+            Pattern.compile("closed by |superseded by a later (?:state of source|promotion from) ");
 
     private final EnvironmentSettings rules;
 
@@ -52,7 +55,20 @@ public final class ChangeFlow {
 
     public Change reject(Change change, String why) {
         require(change, "rejected", Set.of(ChangeState.DRAFT, ChangeState.REVIEW, ChangeState.APPROVED));
-        return change.in(ChangeState.REJECTED, change.approvers(), 0, why);
+        String note = CLOSED_NOTE.matcher(why).lookingAt() ? "rejected: " + why : why;
+        return change.in(ChangeState.REJECTED, change.approvers(), 0, note);
+    }
+
+    /** Ends a change that is no longer wanted. The note says who has closed it, or what has superseded it. */
+    public Change close(Change change, String note) {
+        require(change, "closed", Set.of(ChangeState.DRAFT, ChangeState.REVIEW, ChangeState.APPROVED));
+        return change.in(ChangeState.REJECTED, change.approvers(), 0, note);
+    }
+
+    /** Returns whether a change is {@code REJECTED} because it was closed, and not by a reviewer. */
+    public static boolean wasClosed(Change change) {
+        return change.state() == ChangeState.REJECTED
+                && CLOSED_NOTE.matcher(change.note()).lookingAt();
     }
 
     /** Returns the change to the draft state. Its approvals are discarded, because the content may change. */

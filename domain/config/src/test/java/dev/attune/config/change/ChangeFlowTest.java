@@ -25,6 +25,18 @@ final class ChangeFlowTest {
     }
 
     @Test
+    void closedChange_differsFromARejectedOne_whateverTheReviewerWrites() {
+        for (String note : List.of(
+                "closed by ada: too late",
+                "superseded by a later state of source git",
+                "superseded by a later promotion from test")) {
+            assertThat(ChangeFlow.wasClosed(strict.close(draft(), note))).isTrue();
+            assertThat(ChangeFlow.wasClosed(strict.reject(draft(), note))).isFalse();
+        }
+        assertThat(strict.reject(draft(), "too late").note()).isEqualTo("too late");
+    }
+
+    @Test
     void otherSpellingOfAName_isTheSamePerson() {
         Change once = strict.approve(strict.submit(draft()), "josé");
 

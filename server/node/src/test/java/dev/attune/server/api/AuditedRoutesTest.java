@@ -74,7 +74,7 @@ final class AuditedRoutesTest {
             Map.entry("submitChange", "change.submit"),
             Map.entry("approveChange", "change.approve"),
             Map.entry("rejectChange", "change.reject"),
-            Map.entry("closeChange", "change.reject"),
+            Map.entry("closeChange", "change.close"),
             Map.entry("reopenChange", "change.reopen"),
             Map.entry("scheduleChange", "change.schedule"),
             Map.entry("scheduleChangeRollout", "change.schedule"),

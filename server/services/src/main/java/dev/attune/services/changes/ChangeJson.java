@@ -137,7 +137,8 @@ public final class ChangeJson {
                 digest,
                 outdated ? true : null,
                 undoneBy,
-                ChangeFlow.findFailure(change).orElse(null));
+                ChangeFlow.findFailure(change).orElse(null),
+                ChangeFlow.wasClosed(change) ? true : null);
     }
 
     /** Returns the edits of a request. Fails with {@code INVALID_ARGUMENT}. */

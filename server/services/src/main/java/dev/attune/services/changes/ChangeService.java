@@ -488,7 +488,7 @@ public final class ChangeService {
 
     /** Closes a change that its author or its source no longer wants. Like reopening, this needs only the permission to edit. */
     public Change withdraw(Principal caller, String environment, String id, String why) {
-        return step(caller, Verb.EDIT, environment, id, "change.reject", (flow, change) -> flow.reject(change, why));
+        return step(caller, Verb.EDIT, environment, id, "change.close", (flow, change) -> flow.close(change, why));
     }
 
     /** Turns a change into a draft again. */

@@ -122,7 +122,9 @@ final class NotificationsIT {
         String waiting = submit(api, "d.yaml");
         awaitEvent("approval-waiting", "\"file\":\"prod/orders/default/d.yaml\"");
         api.call("POST", waiting + "/reject", "");
-        awaitEvent("change-rejected", "d.yaml");
+        awaitEvent("change-rejected", "was rejected: prod/orders/default/d.yaml");
+        api.call("POST", submit(api, "closed.yaml") + "/close", "");
+        awaitEvent("change-rejected", "was closed: prod/orders/default/closed.yaml");
         String urgent = submit(api, "e.yaml");
         api.call("POST", urgent + "/release?emergency=true&message=outage", "");
         awaitEvent("emergency-release", "outage");

@@ -166,13 +166,21 @@ class ConsoleAdministrationIT extends ConsoleFixture {
     void auditSearch_findsWhatItShows_andSettingsSayWhatChanged() throws Exception {
         server.put("shown", "shop", "a.yaml", "v: 1\n");
         server.put("shown", "shop", "a.yaml", "v: 2\n");
-        api("PUT", "envs/shown/settings", "{\"keepDays\": 30}");
+        api("PUT", "envs/shown/settings", "{\"keepDays\": 30, \"voteSeconds\": 5}");
+        api("PUT", "envs/shown/apps/shop/files/a.yaml/settings", "{\"public\": true, \"tags\": [\"pci\"]}");
         browser.open("audit?target=shown");
-        browser.sees("keepDays=30 (before: 0)");
+        browser.sees("Retention (days): 0 30 voteSeconds: not set 5");
+        browser.sees("Other applications may import this file: false true Tags: pci");
 
         browser.fill("Action", "Edit environment settings");
         browser.press("Enter");
-        browser.holds("!document.body.innerText.includes('a.yaml') && document.body.innerText.includes('keepDays')");
+        browser.holds("!document.body.innerText.includes('a.yaml') && document.body.innerText.includes('Retention')");
+
+        browser.open("audit?target=shown/shop");
+        browser.sees("Tags: pci");
+        browser.fill("Target", "retention (days)");
+        browser.press("Enter");
+        browser.sees("Retention (days): 0 30");
 
         browser.open("audit");
         browser.fill("Target", "shown / shop / a.yaml r2");
@@ -358,6 +366,23 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         assertThat(api("GET", "envs/target/apps/copy/files/a.properties/settings", "")
                         .path("tags"))
                 .isEmpty();
+    }
+
+    @Test
+    void requestThatItsAuthorCloses_isNotCalledRejected() throws Exception {
+        api("PUT", "envs/dropped/settings", "{\"approvals\": 1}");
+        JsonNode change = api("POST", "envs/dropped/changes", """
+                {"message": "spring sale", "edits": [{"application": "shop", "file": "a.yaml", "text": "a: 1"}]}""");
+        browser.open("envs/dropped/changes/" + change.path("id").asText());
+        browser.click("Close request");
+        browser.fill("Reason", "too late");
+        browser.confirm("Close request");
+
+        browser.sees("spring sale Closed");
+        browser.sees("closed by " + change.path("author").asText() + ": too late");
+        browser.click("Audit log");
+        browser.sees("Close change request");
+        assertThat(browser.text()).doesNotContain("Reject");
     }
 
     @Test

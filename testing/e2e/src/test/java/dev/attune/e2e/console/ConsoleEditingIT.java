@@ -487,7 +487,7 @@ class ConsoleEditingIT extends ConsoleFixture {
     }
 
     @Test
-    void scheduledRelease_waits_andIsRejectedWithAReason() throws Exception {
+    void scheduledRelease_waits_andIsClosedWithAReason() throws Exception {
         String path = openNewFile("later", "a=1\n");
         setValue("a", "2");
         browser.click("Review and release");
@@ -505,10 +505,13 @@ class ConsoleEditingIT extends ConsoleFixture {
         browser.sees("queue: last(queue_size) may rise by 5%");
         assertThat(api("GET", "envs/prod/changes", "").findValuesAsText("due")).containsExactly("2099-01-02T03:04:00Z");
 
-        browser.click("Reject");
+        browser.click("Close request");
         browser.fill("Reason", "too late");
-        browser.confirm("Reject");
-        assertThat(api("GET", "envs/prod/changes", "").findValuesAsText("note")).containsExactly("too late");
+        browser.confirm("Close request");
+        assertThat(api("GET", "envs/prod/changes", "").findValuesAsText("note"))
+                .singleElement()
+                .asString()
+                .endsWith(": too late");
         awaitContent(path, "a=1\n");
     }
 

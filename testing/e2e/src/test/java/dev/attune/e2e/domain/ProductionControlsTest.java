@@ -279,7 +279,8 @@ final class ProductionControlsTest extends SharedNodeFixture {
         ok("set p13/shop/a.properties size 3");
 
         assertThat(ok("change list p13")).contains("(conflict)");
-        assertThat(ok("change close p13 " + id)).contains(" is rejected");
+        assertThat(ok("change close p13 " + id)).contains(" is closed");
+        assertThat(ok("change list p13") + ok("change show p13 " + id)).doesNotContain("rejected");
     }
 
     @Test

@@ -117,12 +117,16 @@ public final class ChangeCommands {
     }
 
     private static void print(CommandContext context, ApiResponse<ChangeInfo> response) {
-        context.answer(response, change -> "change " + change.id() + " is " + ApiWords.state(change.state()));
+        context.answer(response, change -> "change " + change.id() + " is " + nameState(change));
+    }
+
+    private static String nameState(ChangeInfo change) {
+        return change.closed() == null ? ApiWords.state(change.state()) : "closed";
     }
 
     /** The note of an approved change says why its release has failed. */
     private static String describeState(ChangeInfo change) {
-        String state = ApiWords.state(change.state());
+        String state = nameState(change);
         if (Boolean.TRUE.equals(change.outdated())) return state + " (conflict)";
         if (change.undoneBy() != null) return state + " (undone)";
         if (!change.state().equals("APPROVED") || change.note() == null) return state;
@@ -276,7 +280,7 @@ public final class ChangeCommands {
                 ChangeInfo change = details.info();
                 StringBuilder out = new StringBuilder();
                 out.append("change ").append(id).append(" by ").append(change.author());
-                out.append(": ").append(ApiWords.state(change.state())).append('\n');
+                out.append(": ").append(nameState(change)).append('\n');
                 if (!change.message().isEmpty())
                     out.append(SafeText.of(TimeFormatter.localizeMessage(change.message()))
                             .indent(2));

@@ -3,6 +3,7 @@ package dev.attune.services.notify.event;
 import dev.attune.api.health.Finding;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
+import dev.attune.config.change.ChangeFlow;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.instance.CrashReport;
 import dev.attune.config.instance.InstanceRecord;
@@ -165,7 +166,12 @@ public final class EventExtractor {
                     "was approved by " + join(change.approvers()),
                     change.note().isEmpty() ? change.message() : change.note());
         else if (moved && change.state() == ChangeState.REJECTED)
-            addChange(EventType.CHANGE_REJECTED, environment, change, "was rejected", change.note());
+            addChange(
+                    EventType.CHANGE_REJECTED,
+                    environment,
+                    change,
+                    ChangeFlow.wasClosed(change) ? "was closed" : "was rejected",
+                    change.note());
         else if (unscheduled
                 && change.state() == ChangeState.APPROVED
                 && !change.note().isEmpty())

@@ -39,10 +39,7 @@ public final class BoundRecord<T> implements AutoCloseable {
         RecordBinder binder = new RecordBinder(snapshot.keys());
         T value = binder.bind(prefix, type);
         binder.read().forEach(snapshot::read);
-        if (recording) {
-            config.markUsed(binder.read());
-            config.markFollowed(binder.read());
-        }
+        if (recording) config.markFollowed(binder.read());
         return new Made<>(snapshot, value);
     }
 

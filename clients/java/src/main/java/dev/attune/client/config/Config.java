@@ -37,7 +37,10 @@ public final class Config implements AutoCloseable {
         this.feed = feed;
         this.clock = clock;
         this.starts = starts;
-        if (feed.instance().readsFlags()) markFollowed(List.of(FlagSources.FILE, FlagSources.SHARED_FILE));
+        // These are no config keys, so an instance that reads only flags reports no reads.
+        if (feed.instance().readsFlags())
+            List.of(FlagSources.FILE, FlagSources.SHARED_FILE)
+                    .forEach(feed.reporter().usage()::recordFollowed);
     }
 
     /**
@@ -76,8 +79,9 @@ public final class Config implements AutoCloseable {
         feed.reporter().declareEffects(effects);
     }
 
-    /** Records that a handle or a bound record delivers every new value of these keys. */
+    /** Records that a handle, a bound record or a key listener uses these keys, and delivers every new value. */
     void markFollowed(Collection<String> keys) {
+        markUsed(keys);
         keys.forEach(feed.reporter().usage()::recordFollowed);
     }
 

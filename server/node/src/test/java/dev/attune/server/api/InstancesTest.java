@@ -232,14 +232,21 @@ final class InstancesTest extends SharedNodeFixture {
     @Test
     void keysThatNobodyReads_areReported() throws Exception {
         put("unused", "base.yaml", "used: 0\n");
-        put("unused", "app.yaml", "attune.import: base.yaml\nused: 1\nidle: 2\npool: {max-size: 1}\n");
+        put(
+                "unused",
+                "app.yaml",
+                "attune.import: base.yaml\nused: 1\nidle: 2\nheard: 3\nheld: 4\npool: {max-size: 1}\n");
         try (AttuneClient client = client(Layers.NONE);
                 Config config = client.config(InstanceSpec.of("i1", "unused", "orders"))) {
+            config.onChange("heard", (before, after) -> {});
+            config.property("held", Integer.class);
             config.getInt("used", 0);
             config.bind("pool", Pool.class);
             await().until(() -> !unused().contains("\"used\"") && !unused().contains("pool.max-size"));
 
-            assertThat(unused()).contains("\"idle\"", "\"instances\":1").doesNotContain("attune.import");
+            assertThat(unused())
+                    .contains("\"idle\"", "\"instances\":1")
+                    .doesNotContain("attune.import", "heard", "held");
         }
     }
 

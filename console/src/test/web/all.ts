@@ -7,6 +7,7 @@ import "./conflicts";
 import "./content";
 import "./findings";
 import "./flags";
+import "./key-facts";
 import "./layers";
 import "./lines";
 import "./members";

@@ -1012,7 +1012,7 @@ export const en = {
   showTiles: "Show as tiles",
   showTable: "Show as table",
   instancesNotChosen: "The instances are chosen when this rollout starts.",
-  nobodyToAsk: "No connected instance reads these files.",
+  nobodyToAsk: "The change reaches no connected instance.",
   notAsked: (count: number) => `${many(count, "other client")} cannot vote on releases.`,
   grid: (count: number) => `${many(count, "instance")} by state. The table has the same data.`,
   pass: "Pass",

@@ -966,7 +966,7 @@ export const zh: Words = {
   showTiles: "以图块显示",
   showTable: "以表格显示",
   instancesNotChosen: "此次发布开始时才会选定实例。",
-  nobodyToAsk: "没有已连接的实例读取这些文件。",
+  nobodyToAsk: "没有已连接的实例会收到此变更。",
   notAsked: (count) => `另有 ${count} 个客户端不参与投票。`,
   grid: (count) => `${count} 个实例的状态，表格中有相同的数据。`,
   pass: "通过",

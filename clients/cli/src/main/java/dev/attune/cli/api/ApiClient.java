@@ -385,7 +385,7 @@ public final class ApiClient {
     /** Works like {@link #delivery}, and also says if no instance was there to check a checked write. */
     public Optional<String> describeDelivery() {
         return delivery()
-                .or(() -> Optional.of("not checked: no voting instance is connected")
+                .or(() -> Optional.of("not checked: the change reaches no voting instance")
                         .filter(text -> votes.equals(OptionalLong.of(0))));
     }
 

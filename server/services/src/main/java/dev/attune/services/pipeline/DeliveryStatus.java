@@ -23,7 +23,7 @@ public record DeliveryStatus(
         @Nullable Integer votes, String summary, @Nullable Open open, long revision) {
     /** The status of a write that asks no instance. */
     public static final DeliveryStatus NONE = new DeliveryStatus(null, "", null, 0);
-    /** The status of a checked write that no voting instance reads. */
+    /** The status of a checked write that reaches no voting instance. */
     public static final DeliveryStatus NO_VOTERS = new DeliveryStatus(0, "", null, 0);
 
     private static final long END_MILLIS = 60_000;

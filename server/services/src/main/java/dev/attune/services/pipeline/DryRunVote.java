@@ -44,7 +44,7 @@ public record DryRunVote(
         this(outcome, summary, forecast, warnings, RequiredChecks.UNPROTECTED, List.of());
     }
 
-    public static final DryRunVote NO_VOTERS = unchecked("no voting instance reads these files");
+    public static final DryRunVote NO_VOTERS = unchecked("the change reaches no voting instance");
 
     /** The verdict. */
     public enum Outcome {

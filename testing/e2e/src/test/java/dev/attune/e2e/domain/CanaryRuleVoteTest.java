@@ -124,6 +124,29 @@ final class CanaryRuleVoteTest extends VotingFixture {
         awaitNoRule();
     }
 
+    @Test
+    void ruleThatSelectsNoInstance_saysThat_andNotThatNoneReadsTheFile() throws Exception {
+        connectIn("east", new Pool());
+        String nobody = "not checked: the change reaches no voting instance";
+
+        assertThat(voteOnRequest("--label zone=none")).contains(nobody);
+        assertThat(voteOnRequest("--label zone=east")).contains("orders/east").doesNotContain(nobody);
+        assertThat(ok(set("-f 2.properties --label zone=none"))).contains(nobody);
+        assertThat(ok(set("-f 2.properties --label zone=east"))).doesNotContain(nobody);
+        assertThat(ok("put " + environment + "/orders/west/app.properties --text size=3"))
+                .contains(nobody);
+    }
+
+    private String voteOnRequest(String audience) throws Exception {
+        ok(set("-f 2.properties --submit -m trial " + audience));
+        String id = changes(environment, "APPROVED").getFirst();
+        String vote = rest().sendAsync("GET", "/api/v1/envs/" + environment + "/changes/" + id + "/vote", "")
+                .join()
+                .body();
+        ok("change close " + environment + " " + id);
+        return vote;
+    }
+
     private String set(String options) {
         return "canary set " + file + " trial " + options;
     }

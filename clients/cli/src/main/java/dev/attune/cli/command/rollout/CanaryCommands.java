@@ -56,7 +56,7 @@ public final class CanaryCommands {
     }
 
     private static String describeDelivery(ApiClient client) {
-        return client.delivery().map(applied -> "; " + applied).orElse("");
+        return client.describeDelivery().map(applied -> "; " + applied).orElse("");
     }
 
     /** @param given null for the content that the rule has */

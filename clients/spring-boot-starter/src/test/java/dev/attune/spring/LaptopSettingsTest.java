@@ -3,13 +3,16 @@ package dev.attune.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.client.config.Config;
+import dev.attune.model.config.KeyStatus;
 import dev.attune.model.config.KeyStatus.Effect;
 import dev.attune.spring.autoconfigure.AttuneAutoConfiguration;
 import dev.attune.testkit.AttuneExtension;
 import dev.attune.testkit.TestServer;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,13 +61,14 @@ final class LaptopSettingsTest {
     }
 
     /** The two locations stand for Spring's default ones: the class path, and the working directory's folder. */
-    private ConfigurableApplicationContext start() {
+    private ConfigurableApplicationContext start(String... more) {
+        List<String> arguments = new ArrayList<>(List.of(more));
+        arguments.add("--spring.profiles.active=local");
+        arguments.add(
+                "--spring.config.location=" + directory.toUri() + "jar/,optional:" + directory.toUri() + "config/");
         return new SpringApplicationBuilder(Shop.class)
                 .web(WebApplicationType.NONE)
-                .run(
-                        "--spring.profiles.active=local",
-                        "--spring.config.location=" + directory.toUri() + "jar/,optional:" + directory.toUri()
-                                + "config/");
+                .run(arguments.toArray(String[]::new));
     }
 
     private static List<String> listIgnored(CapturedOutput output) {
@@ -118,6 +122,37 @@ final class LaptopSettingsTest {
             Started.awaitStatus(context, "size", Effect.OVERRIDDEN);
             assertThat(context.getBean(Shop.class).size).isEqualTo(6);
         }
+    }
+
+    @Test
+    void overriddenKeys_areLoggedOnceWithTheirSource_andWithoutValues(TestServer server, CapturedOutput output)
+            throws Exception {
+        server.put("test", "told", "application.yaml", "size: 2\nbase: 5\ndb.password: hunter1\nzone: a\nlevel: 1");
+        server.put("test", "told", "application-local.yaml", "level: 2");
+        server.put("test", "told", "application-other.yaml", "unloaded: 1");
+        bundle(
+                server,
+                "told",
+                "attune.token=" + server.token() + "\nbase=4\nunloaded=2\nlogging.level.dev.attune=info");
+        start().close();
+        assertThat(output.getOut()).doesNotContain(" overrides ");
+
+        write("config/application.properties", "size=3", "db.password=hunter2", "own=1");
+        try (var context = start("--zone=b")) {
+            assertThat(context.getBean(Config.class).keyStatuses())
+                    .extracting(KeyStatus::key)
+                    .containsExactlyInAnyOrder("size", "db.password");
+            Started.release(server, context, "size: 2\nbase: 5\ndb.password: hunter1\nzone: a\nlevel: 1\nadded: 1");
+            Started.awaitStatus(context, "added", Effect.NOT_READ);
+        }
+        assertThat(output.getOut().lines().filter(line -> line.contains(" overrides ")))
+                .satisfiesExactly(
+                        line -> assertThat(line)
+                                .contains("config" + File.separator + "application.properties")
+                                .endsWith(" overrides these keys of told in Attune: db.password, size"),
+                        line -> assertThat(line)
+                                .endsWith("commandLineArgs overrides these keys of told in Attune: zone"));
+        assertThat(output.getAll()).doesNotContain("hunter");
     }
 
     @Test

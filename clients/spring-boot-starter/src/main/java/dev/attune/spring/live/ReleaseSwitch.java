@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
@@ -139,6 +140,13 @@ public final class ReleaseSwitch
         return Optional.ofNullable(adapters);
     }
 
+    private static String joinFirst(List<String> keys) {
+        int more = keys.size() - LOGGED_KEYS_MAX;
+        return more > 0
+                ? String.join(", ", keys.subList(0, LOGGED_KEYS_MAX)) + " and " + more + " more"
+                : String.join(", ", keys);
+    }
+
     private boolean usesSdkDirectly() {
         ConfigurableListableBeanFactory factory = context.getBeanFactory();
         return Arrays.stream(factory.getBeanNamesForType(Config.class, false, false))
@@ -210,9 +218,17 @@ public final class ReleaseSwitch
             predicted.add(effects);
         }
 
-        /** Reports the keys that a local file has overridden from the start, because no release gives them a status. */
+        /** Logs the keys that are overridden from the start. Reports those of local files, because no release gives them a status. */
         private void reportOverrides(PropertyDiff diff) {
-            List<KeyStatus> overridden = diff.releasedKeys().stream()
+            Map<String, List<String>> bySource = new TreeMap<>();
+            for (String key : diff.releasedKeys())
+                diff.findOverridingSource(key)
+                        .ifPresent(source -> bySource.computeIfAbsent(source, none -> new ArrayList<>())
+                                .add(key));
+            bySource.forEach((source, keys) ->
+                    LOG.info(source + " overrides these keys of " + application + " in Attune: " + joinFirst(keys)));
+            List<KeyStatus> overridden = bySource.values().stream()
+                    .flatMap(List::stream)
                     .flatMap(key -> diff.explainLocalOverride(key).stream())
                     .toList();
             connection.config(application).reportEarlierStatuses(overridden);
@@ -508,16 +524,12 @@ public final class ReleaseSwitch
         private void log(AttuneReleaseEvent event) {
             if (statuses.isEmpty()) return;
             String line = "Release " + application + " " + event.releases() + ": "
-                    + statuses.stream()
+                    + joinFirst(statuses.stream()
                             .sorted((one, other) ->
                                     other.effect().severity() - one.effect().severity())
-                            .limit(LOGGED_KEYS_MAX)
                             .map(each -> each.key() + " " + each.effect().label()
                                     + (each.detail().isEmpty() ? "" : " (" + each.detail() + ")"))
-                            .collect(Collectors.joining(", "))
-                    + (statuses.size() > LOGGED_KEYS_MAX
-                            ? " and " + (statuses.size() - LOGGED_KEYS_MAX) + " more"
-                            : "");
+                            .toList());
             if (statuses.stream().anyMatch(each -> each.effect().severity() > Effect.LIVE.severity())) LOG.warn(line);
             else LOG.info(line);
         }

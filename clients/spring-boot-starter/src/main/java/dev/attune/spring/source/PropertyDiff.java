@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.PropertySource;
 
 /**
  * The effective difference that a release makes to the environment, after overrides and placeholders. Computing it does
@@ -280,6 +281,24 @@ public final class PropertyDiff {
                     ? Optional.of(explainUnchanged(key)).filter(status -> status.effect() == Effect.OVERRIDDEN)
                     : Optional.empty();
         });
+    }
+
+    /** Returns the name of the source outside Attune that overrides a key of an imported, active document. */
+    public Optional<String> findOverridingSource(String key) {
+        return connection.inspect(
+                application,
+                change.after(),
+                () -> Optional.ofNullable(after.findWinner(key))
+                        .map(winner -> winner.source().getName())
+                        .filter(name -> connection.source(name) == null && isInActiveDocument(key)));
+    }
+
+    private boolean isInActiveDocument(String key) {
+        return after.sources().stream()
+                .map(each -> each.getUnderlyingSource() instanceof PropertySource<?> source
+                        ? connection.source(source.getName())
+                        : null)
+                .anyMatch(own -> own != null && own.application().equals(application) && own.containsProperty(key));
     }
 
     /** Returns whether the value of a key came from an imported file before the change. */

@@ -96,6 +96,15 @@ public final class ProfileFiles {
                 : Optional.empty();
     }
 
+    /** Returns the files that are not evidently for another profile than the environment's, in the given order. */
+    public static List<String> selectForEnvironment(Collection<String> files, String environment) {
+        Set<String> profiles = listProfiles(environment);
+        return files.stream()
+                .filter(each ->
+                        findEvidentProfile(each, files).map(profiles::contains).orElse(true))
+                .toList();
+    }
+
     /** Returns the profiles that an environment's name stands for: {@code production} and {@code prod-eu} also for {@code prod}. */
     public static Set<String> listProfiles(String environment) {
         Set<String> profiles = new TreeSet<>(Set.of(environment));

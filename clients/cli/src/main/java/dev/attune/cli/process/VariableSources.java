@@ -44,8 +44,11 @@ public record VariableSources(
         List<String> clashes) {
 
     /** Reads the named files in their order. If none is named, reads all except data files and those of other profiles than the environment's. */
-    public static VariableSources of(ConfigSnapshot snapshot, String environment, List<String> named) {
-        List<String> foreign = new ArrayList<>();
+    public static VariableSources of(ConfigSnapshot all, String environment, List<String> named) {
+        List<String> selected =
+                named.isEmpty() ? ProfileFiles.selectForEnvironment(all.files().keySet(), environment) : named;
+        List<String> foreign = named.isEmpty() ? describeForeign(all, environment, selected) : List.of();
+        ConfigSnapshot snapshot = all.selectFiles(selected);
         var keys = new MergedKeys();
         Map<String, Map<String, String>> dotenv = new LinkedHashMap<>();
         Set<String> unreadable = new TreeSet<>();
@@ -54,7 +57,7 @@ public record VariableSources(
         List<String> unresolved = new ArrayList<>();
         List<String> clashes = new ArrayList<>();
         Map<String, String> fileByKey = new HashMap<>();
-        for (String name : named.isEmpty() ? selectFiles(snapshot, environment, foreign) : named) {
+        for (String name : selected) {
             FileContent file = snapshot.files().get(name);
             if (file == null) continue;
             Map<String, String> own = file.keys();
@@ -87,23 +90,19 @@ public record VariableSources(
                 keys.keys(), dotenv, unreadable, dataFiles, masked.stream().findFirst(), unresolved, foreign, clashes);
     }
 
-    private static List<String> selectFiles(ConfigSnapshot snapshot, String environment, List<String> foreign) {
+    private static List<String> describeForeign(ConfigSnapshot snapshot, String environment, List<String> selected) {
         Set<String> all = snapshot.files().keySet();
         Set<String> profiles = ProfileFiles.listProfiles(environment);
-        List<String> selected = new ArrayList<>();
+        List<String> foreign = new ArrayList<>();
         snapshot.files().forEach((name, file) -> {
-            if (ProfileFiles.isReplaced(name, all, profiles)) return;
+            if (selected.contains(name) || ProfileFiles.isReplaced(name, all, profiles)) return;
             Map<String, String> keys = file.keys();
-            boolean setsVariables =
-                    keys == null ? Dotenv.isDotenv(name) : !DataFiles.isDataFile(name, file.text(), keys);
-            ProfileFiles.findEvidentProfile(name, all)
-                    .filter(profile -> setsVariables && !profiles.contains(profile))
-                    .ifPresentOrElse(
-                            profile -> foreign.add(name + " is for the profile " + profile + ", not for " + environment
-                                    + "; --file selects the files to use"),
-                            () -> selected.add(name));
+            if (keys == null ? Dotenv.isDotenv(name) : !DataFiles.isDataFile(name, file.text(), keys))
+                foreign.add(name + " is for the profile "
+                        + ProfileFiles.findEvidentProfile(name, all).orElseThrow() + ", not for " + environment
+                        + "; --file selects the files to use");
         });
-        return selected;
+        return foreign;
     }
 
     private static List<String> describeClashes(

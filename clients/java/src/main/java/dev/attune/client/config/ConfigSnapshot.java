@@ -288,6 +288,12 @@ public final class ConfigSnapshot {
         return files;
     }
 
+    /** Returns this snapshot with keys and placeholders that take their values only from these files; the first wins. No name stands for all. */
+    public ConfigSnapshot selectFiles(List<String> names) {
+        return new ConfigSnapshot(
+                revision, source, receivedMillis, received, List.copyOf(names), layers, heldBack, openWrites);
+    }
+
     /** Returns the keys of a file whose placeholders have neither a value nor a default, each with the missing names. */
     public Map<String, Set<String>> unresolvedPlaceholders(String file) {
         FileContent content = findUnresolved(file);

@@ -39,8 +39,11 @@ record GatedSubscriptions(SubscriptionService delegate, Supplier<Optional<String
 
     @Override
     public <T> CompletableFuture<T> effective(
-            Principal caller, InstanceSpec instance, Function<EffectiveFiles, CompletableFuture<T>> encode) {
-        return delegate.effective(caller, instance, encode);
+            Principal caller,
+            InstanceSpec instance,
+            boolean ownProfile,
+            Function<EffectiveFiles, CompletableFuture<T>> encode) {
+        return delegate.effective(caller, instance, ownProfile, encode);
     }
 
     @Override

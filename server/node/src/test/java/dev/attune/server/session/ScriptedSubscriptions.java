@@ -84,7 +84,10 @@ final class ScriptedSubscriptions implements SubscriptionService {
 
     @Override
     public <T> CompletableFuture<T> effective(
-            Principal caller, InstanceSpec instance, Function<EffectiveFiles, CompletableFuture<T>> encode) {
+            Principal caller,
+            InstanceSpec instance,
+            boolean ownProfile,
+            Function<EffectiveFiles, CompletableFuture<T>> encode) {
         throw new UnsupportedOperationException();
     }
 

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * The effective files of an instance at one store revision.
  *
  * @param withheld the secrets without a value, which the files lack
+ * @param skipped the files that are left out, because they are for other profiles
  */
-public record EffectiveFiles(long revision, List<EffectiveFile> files, List<String> withheld) {
+public record EffectiveFiles(long revision, List<EffectiveFile> files, List<String> withheld, List<String> skipped) {
     public EffectiveFiles {
         files = List.copyOf(files);
     }

@@ -54,6 +54,9 @@ public final class EffectiveRoutes implements Routes {
                         "/api/v1/envs/{env}/apps/{app}/effective", Permission.READ, "effective", this::effective))
                 .query("secrets", "mask: masks secrets for every caller; reveal: the read is always audited")
                 .query("render", "true: also renders the templates")
+                .query(
+                        "ownProfile",
+                        "true: leaves out the files of other profiles than the environment's, as exec does")
                 // It parses on shared threads, where nothing can wait for a permit.
                 .heavy()
                 .needs(Verb.READ)
@@ -72,6 +75,7 @@ public final class EffectiveRoutes implements Routes {
         return subscriptions.effective(
                 reader,
                 instance,
+                request.queryFlag("ownProfile"),
                 found -> request.onWorker(() -> {
                     if ("reveal".equals(secrets)) recordReads(reader, instance, found);
                     Map<Coordinate, List<TunedKey>> tuned = findTuned(request.principal(), found);
@@ -91,6 +95,10 @@ public final class EffectiveRoutes implements Routes {
     }
 
     private static void checkProfiles(InstanceSpec instance, EffectiveFiles found) {
+        if (!found.skipped().isEmpty())
+            RequestWarnings.addNote("These files are not shown, because they are for other profiles than "
+                    + instance.environment() + ": " + String.join(", ", found.skipped())
+                    + ". The SDK reads them too. For Spring, name the active profiles with --profile.");
         boolean skips = !instance.labels().containsKey(ProfileFiles.LABEL)
                 && found.files().stream()
                         .flatMap(file -> file.layers().stream())

@@ -208,13 +208,16 @@ public final class SharedSubscriptions implements SubscriptionService {
 
     @Override
     public <T> CompletableFuture<T> effective(
-            Principal caller, InstanceSpec instance, Function<EffectiveFiles, CompletableFuture<T>> encode) {
+            Principal caller,
+            InstanceSpec instance,
+            boolean ownProfile,
+            Function<EffectiveFiles, CompletableFuture<T>> encode) {
         caller.require(List.of(Verb.READ), instance.environment(), instance.application(), "");
         Reservation held = memory.responses().reservation();
         return admit(instance, held)
                 .thenCompose(reserved ->
                         createCountedReader(instance, held, reserved).load(Set.of(), Set.of()))
-                .thenCompose(read -> build(read, () -> encode.apply(effective(read, instance, caller))))
+                .thenCompose(read -> build(read, () -> encode.apply(effective(read, instance, ownProfile, caller))))
                 .thenCompose(encoded -> encoded)
                 .whenComplete((done, failure) -> held.close());
     }
@@ -273,38 +276,48 @@ public final class SharedSubscriptions implements SubscriptionService {
         });
     }
 
-    private EffectiveFiles effective(ApplicationReader.Result read, InstanceSpec instance, Principal caller) {
+    private EffectiveFiles effective(
+            ApplicationReader.Result read, InstanceSpec instance, boolean ownProfile, Principal caller) {
         FilePermissions rights = caller.rights();
         SecretAccess access = createAccess(caller, instance);
         ApplicationState state = ImpactAnalyzer.state(instance.application(), read, cache);
         ViewKey view = new ViewKey(Lookup.order(instance.cluster(), instance.dataCentre()), Set.of());
         CanarySelection selection = state.selection(instance);
-        Contents contents = state.contents(view, selection);
+        Contents everything = state.contents(view, selection);
+        List<String> readable = state.names().stream()
+                .filter(name -> everything
+                        .cluster(name)
+                        .map(cluster -> new Coordinate(instance.environment(), instance.application(), cluster, name))
+                        .filter(file -> rights.allows(Verb.READ, file))
+                        .isPresent())
+                .toList();
+        String label = instance.labels().get(ProfileFiles.LABEL);
+        List<String> selected = ownProfile && label == null
+                ? ProfileFiles.selectForEnvironment(readable, instance.environment())
+                : readable;
+        List<String> skipped = new ArrayList<>(readable);
+        skipped.removeAll(Set.copyOf(selected));
+        Contents contents = skipped.isEmpty()
+                ? everything
+                : state.contents(new ViewKey(view.clusters(), Set.copyOf(selected)), selection);
         List<EffectiveFiles.EffectiveFile> files = new ArrayList<>();
         Map<Coordinate, String> layerNames = new HashMap<>();
         List<SecretRead> revealed = new ArrayList<>();
-        String label = instance.labels().get(ProfileFiles.LABEL);
         ProfileView profiles = label == null
                 ? null
                 : new ProfileView(
                         label,
                         instance.environment(),
-                        state.names().stream()
-                                .filter(name -> contents.of(name)
-                                        .filter(each -> rights.allows(Verb.READ, locate(instance, each)))
-                                        .isPresent())
+                        readable.stream()
+                                .filter(name -> contents.of(name).isPresent())
                                 .toList(),
                         contents);
         List<String> withheld = new ArrayList<>();
-        for (String name : state.names()) {
-            if (contents.cluster(name)
-                    .map(cluster -> new Coordinate(instance.environment(), instance.application(), cluster, name))
-                    .filter(file -> rights.allows(Verb.READ, file))
-                    .isPresent()) withheld.addAll(contents.listWithheld(name));
+        for (String name : selected) {
+            withheld.addAll(contents.listWithheld(name));
             FileContent content = contents.of(name).orElse(null);
             if (content == null) continue;
             Coordinate file = locate(instance, content);
-            if (!rights.allows(Verb.READ, file)) continue;
             List<EffectiveFiles.Value> keys = new ArrayList<>();
             Optional<EffectiveKeys> merged = contents.effective(content.file());
             if (profiles != null) content = profiles.narrow(content);
@@ -331,7 +344,7 @@ public final class SharedSubscriptions implements SubscriptionService {
                     content, gray, keys, merged.map(contents::listLayers).orElse(List.of())));
         }
         secretReads.recordIfEnabled(caller, revealed);
-        return new EffectiveFiles(read.revision(), files, withheld);
+        return new EffectiveFiles(read.revision(), files, withheld, skipped);
     }
 
     private SecretAccess createAccess(Principal caller, InstanceSpec instance) {

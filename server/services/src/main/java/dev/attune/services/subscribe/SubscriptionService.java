@@ -46,10 +46,14 @@ public interface SubscriptionService {
     /**
      * Finds what an instance would get, and the layer that each key comes from.
      *
+     * @param ownProfile whether to leave out the files of other profiles than the environment's, if the instance names no profiles
      * @param encode makes the response; the files count against the memory budget until it completes
      */
     <T> CompletableFuture<T> effective(
-            Principal caller, InstanceSpec instance, Function<EffectiveFiles, CompletableFuture<T>> encode);
+            Principal caller,
+            InstanceSpec instance,
+            boolean ownProfile,
+            Function<EffectiveFiles, CompletableFuture<T>> encode);
 
     /**
      * Finds the keys of an instance whose secrets the caller may not read, in this node's state.

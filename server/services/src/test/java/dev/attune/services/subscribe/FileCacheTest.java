@@ -158,7 +158,8 @@ final class FileCacheTest {
                 .allSatisfy(file -> assertThat(file.keys()).containsValue(value));
         assertThat(sink.messages().get(2)).isInstanceOf(SubscriptionMessage.Directed.class);
         assertThat(subscriptions
-                        .effective(ADA, instance, all -> CompletableFuture.completedFuture(LargeWork.isExclusive()))
+                        .effective(
+                                ADA, instance, false, all -> CompletableFuture.completedFuture(LargeWork.isExclusive()))
                         .join())
                 .isTrue();
     }

@@ -257,6 +257,40 @@ final class FileWorkflowTest {
     }
 
     @Test
+    void placeholder_getsNoValueFromTheFileOfAnotherStage() {
+        putStages("prod/refers");
+
+        assertThat(run("application variables prod/refers")).contains("LINK='to-live'", "MODE='quiet'");
+        assertThat(run("application variables prod/refers --file app.yaml --file db-dev.yaml"))
+                .contains("LINK='to-toy'", "MODE='loud'");
+    }
+
+    @Test
+    void effectiveValues_areThoseOfTheEnvironmentsProfile_unlessOneIsNamed() {
+        for (String environment : List.of("prod", "dev")) {
+            putStages(environment + "/shown");
+            put(environment + "/shown/application-dev.yaml", "level: debug\n");
+            put(environment + "/shown/application-prod.yaml", "level: error\n");
+            put(environment + "/shown/app-pool.yaml", "size: many\n");
+        }
+
+        ProcessResult prod = cli.run("", "application", "effective", "prod/shown");
+        assertThat(prod.out()).contains("to-live", "quiet", "error", "many").doesNotContain("-dev", "toy", "loud");
+        assertThat(prod.text()).contains("other profiles than prod: application-dev.yaml, db-dev.yaml.");
+        assertThat(run("application effective prod/shown -o json")).doesNotContain("toy", "debug");
+        for (String other : List.of("dev/shown", "prod/shown --profile dev"))
+            assertThat(run("application effective " + other))
+                    .contains("to-toy", "loud", "debug")
+                    .doesNotContain("live", "error");
+    }
+
+    private void putStages(String application) {
+        put(application + "/db-dev.yaml", "url: toy\nnoise: loud\n");
+        put(application + "/db-prod.yaml", "url: live\n");
+        put(application + "/app.yaml", "link: to-${url}\nmode: ${noise:quiet}\n");
+    }
+
+    @Test
     void fileOfAnotherProfile_startsNoProgram_unlessFilesAreSelected() {
         put("prod/lone/app.yaml", "url: prod\n");
         put("prod/lone/app-dev.yaml", "url: dev\n");

@@ -93,7 +93,8 @@ public final class EffectiveCommand extends BaseCommand {
                                 .query("ip", ip)
                                 .query("labels", pairs.toString())
                                 .query("secrets", reveal ? "reveal" : "mask")
-                                .flag("render", render != null),
+                                .flag("render", render != null)
+                                .flag("ownProfile", render == null),
                         EffectiveResponse.class);
         if (render != null) {
             String text = findResult(orEmpty(response.body().templates()), render);
@@ -115,7 +116,7 @@ public final class EffectiveCommand extends BaseCommand {
         });
         EffectiveResponse answer = response.body();
         if (answer.files().isEmpty())
-            context.terminal().say("attune: " + address + " has no files; 'attune list' shows what exists");
+            context.terminal().say("attune: " + address + " has no files to show; 'attune list' shows what exists");
         if (profiles.isEmpty() && labels.containsKey(ProfileFiles.LABEL)) describeProfiles(answer);
         Set<String> open = new TreeSet<>();
         for (var file : answer.files())

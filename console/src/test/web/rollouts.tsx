@@ -57,8 +57,8 @@ test("a stage that failed before its guards had a verdict says why, and is not i
 });
 
 test("a queued rollout does not say that no instance is connected", () => {
-  doesNotMatch(render(<Fleet instances={[]} notAsked={0} phase="QUEUED" />), /No connected instance/);
-  match(render(<Fleet instances={[]} notAsked={0} phase="COMMITTED" />), /No connected instance/);
+  doesNotMatch(render(<Fleet instances={[]} notAsked={0} phase="QUEUED" />), /no connected instance/);
+  match(render(<Fleet instances={[]} notAsked={0} phase="COMMITTED" />), /no connected instance/);
 });
 
 test("the events of other rollouts number their stages", () => {

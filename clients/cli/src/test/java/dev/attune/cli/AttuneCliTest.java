@@ -201,7 +201,7 @@ final class AttuneCliTest {
                         "POST /api/v1/envs/prod/changes/c1/submit",
                         "POST /api/v1/envs/prod/changes/c1/rollback?message=why",
                         "GET /api/v1/envs/prod/apps/orders/effective?cluster=default&dataCenter=&instance=anonymous"
-                                + "&ip=&labels=zone%3Da&secrets=mask",
+                                + "&ip=&labels=zone%3Da&secrets=mask&ownProfile=true",
                         "GET /api/v1/envs/prod/settings",
                         "PUT /api/v1/envs/prod/settings");
         assertThat(seen.get(0).body()).isEqualTo("8");

@@ -94,6 +94,16 @@ final class AttuneCliTest {
         server.stop(0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', 21", "--limit 5, 6", "--since 1h, 200", "--key size, 200"})
+    void history_requestsOnlyTheWritesThatItMayShow(String options, int limit) {
+        answer(200, "{\"writes\":[]}");
+
+        run("", ("history prod " + options).strip().split(" ", -1));
+
+        assertThat(seen.get(0).call()).endsWith("limit=" + limit);
+    }
+
     @Test
     void put_sendsTheBytesAndSaysTheRelease() {
         answer(200, RELEASE);

@@ -34,6 +34,7 @@ public final class Document {
     private @Nullable Map<Class<?>, Object> derived;
     private @Nullable List<@Nullable String> literals;
     private boolean repeatsKeys;
+    private boolean independentEntries;
 
     private Document(
             String file, Format format, Bytes bytes, @Nullable String decoded, boolean isNew, ParseLimits limits) {
@@ -63,6 +64,8 @@ public final class Document {
                 List<Part> read = flattened.parts();
                 literals = flattened.literals();
                 repeatsKeys = size.repeatsKeys();
+                independentEntries =
+                        literals != null && roots.size() == 1 && !roots.get(0).wrapsFlow();
                 parts = read;
                 // The nodes take many times the memory of the keys, so they are not retained.
                 structure = arrange -> {
@@ -109,6 +112,7 @@ public final class Document {
         this.keys = parsed.keys;
         this.structure = structure;
         this.repeatsKeys = parsed.repeatsKeys;
+        this.independentEntries = parsed.independentEntries;
         this.literals = parsed.literals;
         this.suppliedSecrets = suppliedSecrets;
     }
@@ -287,6 +291,11 @@ public final class Document {
     /** Returns whether a YAML document has a key both dotted and nested. */
     public boolean repeatsKeys() {
         return repeatsKeys;
+    }
+
+    /** Returns whether this is one YAML document in which indentation alone delimits the entries, and none affects the keys of another. */
+    public boolean hasIndependentEntries() {
+        return independentEntries;
     }
 
     /** Returns the file name. */

@@ -64,8 +64,9 @@ final class YamlDocument {
      * The root node of one document, and its offsets in the text.
      *
      * @param direct whether the file has neither an alias nor a tag up to the end of this document
+     * @param wrapsFlow whether quotes or brackets span several lines up to there
      */
-    record Root(@Nullable Node node, int start, int end, boolean direct) {}
+    record Root(@Nullable Node node, int start, int end, boolean direct, boolean wrapsFlow) {}
 
     /** The documents of a file, and {@link Document#literals}. */
     record Flattened(List<Part> parts, @Nullable List<@Nullable String> literals) {}
@@ -186,10 +187,10 @@ final class YamlDocument {
                 int start = parser.start();
                 int end = composer.checkNode() ? parser.next() : text.length();
                 if (node instanceof ScalarNode scalar && scalar.getTag().equals(Tag.NULL)) continue;
-                roots.add(new Root(node, start, end, !parser.hasAliasOrTag()));
+                roots.add(new Root(node, start, end, !parser.hasAliasOrTag(), parser.wrapsFlow()));
                 Documents.requireFew(roots, place(node.getStartMark()));
             }
-            return roots.isEmpty() ? List.of(new Root(null, 0, text.length(), false)) : roots;
+            return roots.isEmpty() ? List.of(new Root(null, 0, text.length(), false, false)) : roots;
         } catch (IndexOutOfBoundsException | IllegalArgumentException | IllegalStateException e) {
             // The parser throws these for some malformed tags and escapes, instead of reporting a syntax error.
             throw new YAMLException("not valid YAML (a malformed tag or escape)", e);

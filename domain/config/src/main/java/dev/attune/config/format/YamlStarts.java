@@ -2,6 +2,7 @@ package dev.attune.config.format;
 
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.events.AliasEvent;
+import org.yaml.snakeyaml.events.CollectionEndEvent;
 import org.yaml.snakeyaml.events.CollectionStartEvent;
 import org.yaml.snakeyaml.events.DocumentStartEvent;
 import org.yaml.snakeyaml.events.Event;
@@ -23,6 +24,9 @@ final class YamlStarts implements Parser {
     private int start;
     private int nodes;
     private boolean indirect;
+    private int flowDepth;
+    private int flowLine;
+    private boolean wrapsFlow;
     private final ParseLimits limits;
     private final TreeBudget budget;
     private final DerivedMemoryLimit tags;
@@ -43,6 +47,11 @@ final class YamlStarts implements Parser {
     /** Returns whether an alias or a tag has occurred so far. */
     boolean hasAliasOrTag() {
         return indirect;
+    }
+
+    /** Returns whether quotes or brackets have spanned several lines so far. The parser ignores the indentation within them. */
+    boolean wrapsFlow() {
+        return wrapsFlow;
     }
 
     /** Returns the offset of the next document, including its {@code ---}. */
@@ -72,8 +81,18 @@ final class YamlStarts implements Parser {
         else if (event instanceof NodeEvent) limits.announce(NODE_BYTES);
         tags.count(measureTag(event));
         indirect |= event instanceof AliasEvent || measureTag(event) > 0;
+        trackFlow(event);
         if (event instanceof DocumentStartEvent begins && begins.getExplicit()) start = offset(begins.getEndMark());
         return event;
+    }
+
+    private void trackFlow(Event event) {
+        if (event instanceof CollectionStartEvent start && start.isFlow() && flowDepth++ == 0)
+            flowLine = start.getStartMark().getLine();
+        if (event instanceof CollectionEndEvent && flowDepth > 0 && --flowDepth == 0)
+            wrapsFlow |= event.getEndMark().getLine() != flowLine;
+        if (event instanceof ScalarEvent scalar && (scalar.isSQuoted() || scalar.isDQuoted()))
+            wrapsFlow |= event.getEndMark().getLine() != event.getStartMark().getLine();
     }
 
     /** Returns the length of an event's tag, which includes the prefix from a {@code %TAG} directive. */

@@ -5,9 +5,11 @@ import dev.attune.api.overview.HistoryPage;
 import dev.attune.config.audit.AuditTexts;
 import dev.attune.config.audit.WriteRecord.Edit;
 import dev.attune.config.diff.FlagDiff;
+import dev.attune.config.diff.KeyCursor;
 import dev.attune.config.diff.KeyDiff;
 import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.config.flags.FlagKeys;
+import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.record.Excerpts;
 import dev.attune.config.release.FileKeys;
@@ -20,7 +22,6 @@ import dev.attune.services.pipeline.RequiredChecks;
 import dev.attune.services.secrets.Secrets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ final class EditComparison {
     private static final int TEXT_LENGTH_MAX = 300;
     private static final int PAGE_KEYS = 1_000;
     private static final int PAGE_BYTES = 3 << 20;
+    private static final int SMALL_FILE_DIVISOR = 8;
 
     private final StoreView view;
     private final String key;
@@ -39,7 +41,7 @@ final class EditComparison {
     // Edits come newest first, so the next one often ends at the release from which the last one began.
     private @Nullable Parsed lastBefore;
 
-    private record Parsed(Coordinate file, long release, Map<String, String> keys) {}
+    private record Parsed(Coordinate file, long release, KeyCursor keys) {}
 
     /** @param key selects this key and the keys below it; empty for all */
     EditComparison(StoreView view, String key) {
@@ -129,25 +131,29 @@ final class EditComparison {
         Optional<StoredRelease> after = read(edit.file(), edit.after());
         if ((before.isEmpty() && edit.before() != 0) || (after.isEmpty() && edit.after() != 0)) return Optional.empty();
         String name = edit.file().file();
-        Map<String, String> newer = takeParsed(edit.file(), edit.after()).orElseGet(() -> parse(name, after));
-        Map<String, String> older = parse(name, before);
-        lastBefore = new Parsed(edit.file(), edit.before(), older);
-        List<KeyDiff.Entry> keys = new ArrayList<>(KeyDiff.between(older, newer));
+        KeyCursor cursor = takeParsed(
+                        edit, toContent(before).size() + toContent(after).size())
+                .orElseGet(() -> new KeyCursor(name, toFormat(name, after), toContent(after), NodeLimits.parsing()));
+        KeyCursor.Step step = cursor.moveBack(toFormat(name, before), toContent(before));
+        if (lastBefore == null) lastBefore = new Parsed(edit.file(), edit.before(), cursor);
+        List<KeyDiff.Entry> keys = new ArrayList<>(step.changes());
         if (before.isPresent() && after.isPresent())
             keys.addAll(before.get().describeRedeclared(after.get(), name, NodeLimits.parsing()));
         after.or(() -> before)
+                .filter(any -> step.mayHaveProfiles())
                 .ifPresent(any -> keys.addAll(KeyDiff.betweenProfiles(
                         name, any.formatOf(name), toContent(before), toContent(after), NodeLimits.parsing())));
-        comparedBytes += toContent(before).size() + toContent(after).size();
+        comparedBytes += step.costBytes();
         return Optional.of(keys);
     }
 
-    /** Drops the retained keys in either case, so that those of at most two releases are in memory. */
-    private Optional<Map<String, String>> takeParsed(Coordinate file, long release) {
-        Optional<Parsed> retained = Optional.ofNullable(lastBefore);
-        lastBefore = null;
-        return retained.filter(each -> each.file.equals(file) && each.release == release)
-                .map(Parsed::keys);
+    /** Drops the retained keys unless the edit is of a much smaller file, so that little more than two releases are in memory. */
+    private Optional<KeyCursor> takeParsed(Edit edit, int bytes) {
+        Parsed retained = lastBefore;
+        if (retained == null) return Optional.empty();
+        boolean isSameFile = retained.file.equals(edit.file());
+        if (isSameFile || bytes > retained.keys.content().size() / SMALL_FILE_DIVISOR) lastBefore = null;
+        return isSameFile && retained.release == edit.after() ? Optional.of(retained.keys) : Optional.empty();
     }
 
     private Optional<StoredRelease> read(Coordinate file, long number) {
@@ -156,8 +162,8 @@ final class EditComparison {
                 : view.get(FileKeys.release(file, number)).map(StoredRelease::decode);
     }
 
-    private static Map<String, String> parse(String name, Optional<StoredRelease> release) {
-        return release.map(each -> each.keys(name, NodeLimits.parsing())).orElse(Map.of());
+    private static Format toFormat(String name, Optional<StoredRelease> release) {
+        return release.map(each -> each.formatOf(name)).orElse(Format.BINARY);
     }
 
     private static Bytes toContent(Optional<StoredRelease> release) {

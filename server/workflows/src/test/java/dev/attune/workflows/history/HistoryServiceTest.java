@@ -2,6 +2,7 @@ package dev.attune.workflows.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
 import dev.attune.api.overview.HistoryPage;
@@ -27,6 +28,7 @@ import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.publish.FileServices;
+import java.lang.management.ManagementFactory;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,6 +105,34 @@ final class HistoryServiceTest {
                 new FileEdit.Put(other, ReleaseMetadata.ANY_BASE, Bytes.utf8("v=c")), byPerson(), List.of(), null);
 
         assertThat(listValues("v", 0)).containsExactly("b>c", "2>3", "1>2", "a>b", "null>a", "null>1");
+    }
+
+    @Test
+    void keyOfALargeFile_costsLittleMoreThanItsLastWrite() {
+        Coordinate large = new Coordinate("prod", "orders", "default", "large.yaml");
+        for (int release = 0; release < 30; release++) {
+            StringBuilder content = new StringBuilder("app:\n");
+            for (int i = 0; i < 2_000 + release; i++)
+                content.append(i % 50 == 0 ? "  group" + i / 50 + ":\n" : "")
+                        .append("    key" + i + (i < release ? ": new\n" : ": old\n"));
+            pipeline.write(
+                    new FileEdit.Put(large, ReleaseMetadata.ANY_BASE, Bytes.utf8(content.toString())),
+                    byPerson(),
+                    List.of(),
+                    null);
+            put("v=" + release, byPerson());
+        }
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        List<Long> bytes = new ArrayList<>();
+
+        for (int limit : List.of(2, 2, 60)) {
+            long start = threads.getCurrentThreadAllocatedBytes();
+            history.list(ADMIN, new HistoryQuery("prod", "", "", "app.group0.key3", 0, Long.MAX_VALUE, limit));
+            bytes.add(threads.getCurrentThreadAllocatedBytes() - start);
+        }
+
+        assertThat(bytes.get(2)).isLessThan(8 * bytes.get(1));
+        assertThat(listValues("app.group0.key3", 0)).containsExactly("old>new", "null>old");
     }
 
     @Test

@@ -137,7 +137,9 @@ public final class HistoryCommand extends BaseCommand {
         Long before = null;
         HistoryPage page;
         do {
-            page = client.get(path.query("before", before).query("limit", PAGE), HistoryPage.class)
+            // The node compares the releases of every write of a page, and applies --key only then.
+            int size = key.isEmpty() ? Math.min(PAGE - 1, wanted - writes.size()) + 1 : PAGE;
+            page = client.get(path.query("before", before).query("limit", size), HistoryPage.class)
                     .body();
             writes.addAll(page.writes());
             before = page.before();

@@ -267,6 +267,7 @@ public final class ApiClient {
         AttuneException failure = null;
         String awaited = "";
         int tries = 0;
+        LeaderHandover handover = new LeaderHandover(this);
         while (failure == null || System.nanoTime() < deadline) {
             if (failure != null && tries % connection.endpoints().size() == 0) {
                 if (!retries) break;
@@ -281,6 +282,8 @@ public final class ApiClient {
                 if (response.statusCode() < 300) return awaitInstances(request, response);
                 failure = refusal(problem(response));
                 if (failure.code().retry() != ErrorCode.Retry.SAFE) throw failure;
+                if (failure.code() == ErrorCode.NO_SPACE
+                        && (requestId == null ? tries >= countEndpoints() : !handover.mayHelp())) throw failure;
                 // The node is healthy and had queued the request, so that time does not count toward the timeout.
                 String message = String.valueOf(failure.getMessage());
                 if (response.headers().firstValue(ProtectedWrites.QUEUED_HEADER).isPresent()) {

@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Answers that begin well and do not end so. */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -106,6 +109,66 @@ final class ApiClientTest {
         new ApiClient(connect(20), messages::add).call(ApiRequest.of("DELETE", ApiPath.of("queued")));
 
         assertThat(messages).containsExactly("waiting: " + detail);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"full, 1", "free, 1", "full full, 1", "full down, 1", "full learner, 1", "free free, 1", "free full, 2"
+    })
+    void noSpace_failsAtOnce_ifNoOtherLeaderCanTakeTheWrite(String members, int expected) {
+        AtomicInteger attempts = refuseForLackOfSpace(members);
+
+        assertThatThrownBy(() -> client(20).call(ApiRequest.of("DELETE", ApiPath.of("full"))))
+                .hasFieldOrPropertyWithValue("code", ErrorCode.NO_SPACE)
+                .hasMessage("Free some space");
+        assertThat(attempts).hasValue(expected);
+    }
+
+    @Test
+    void noSpace_isRetried_whileTheLeaderHandsOver() {
+        AtomicInteger attempts = refuseForLackOfSpace("full full free");
+
+        client(20).call(ApiRequest.of("DELETE", ApiPath.of("full")));
+
+        assertThat(attempts).hasValue(4);
+    }
+
+    @Test
+    void noSpace_isRetriedBriefly_ifTheMembersAreHidden() {
+        AtomicInteger attempts = new AtomicInteger();
+        server.createContext("/", exchange -> {
+            boolean isWrite = exchange.getRequestMethod().equals("DELETE");
+            if (isWrite) attempts.incrementAndGet();
+            exchange.sendResponseHeaders(isWrite ? 507 : 403, 0);
+            if (isWrite) exchange.getResponseBody().write("{\"code\":\"NO_SPACE\"}".getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+
+        assertThatThrownBy(() -> client(25).call(ApiRequest.of("DELETE", ApiPath.of("full"))))
+                .hasFieldOrPropertyWithValue("code", ErrorCode.NO_SPACE);
+        assertThat(attempts).hasValue(41);
+    }
+
+    /** Refuses three attempts. The first member is the leader. */
+    private AtomicInteger refuseForLackOfSpace(String members) {
+        List<String> reports = new ArrayList<>();
+        for (String each : members.split(" ", -1))
+            reports.add("{'id':'n%s','kind':'%s','leader':%s%s%s}"
+                    .formatted(
+                            reports.size(),
+                            each.equals("learner") ? each : "voter",
+                            reports.isEmpty(),
+                            each.equals("down") ? "" : ",'appliedIndex':1",
+                            each.equals("full") ? ",'diskFull':true" : "")
+                    .replace('\'', '"'));
+        serveJson("/api/v1/cluster/members", "{\"members\":" + reports + "}");
+        AtomicInteger attempts = new AtomicInteger();
+        server.createContext("/api/v1/full", exchange -> {
+            exchange.sendResponseHeaders(attempts.incrementAndGet() <= 3 ? 507 : 200, 0);
+            exchange.getResponseBody()
+                    .write("{\"code\":\"NO_SPACE\",\"detail\":\"Free some space\"}".getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        return attempts;
     }
 
     @Test

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** One process whose data lies on a small disk that somebody else fills. */
+/** A node whose data lies on a small disk that somebody else fills. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Needs(SmallDisk.REQUIREMENT)
 class FullDiskIT {
@@ -102,6 +102,7 @@ class FullDiskIT {
         } while (response.statusCode() == 201);
 
         assertThat(response.body()).contains("NO_SPACE", "--keep-releases", "prune");
+        assertThat(cli.refused("a=3", "put", "prod/shop/app.properties")).contains("--keep-releases", "prune");
         assertThat(cli.run("", "cluster", "doctor").out()).contains("--keep-releases", "prune");
         cli.ok("", "rollback", "prod/shop/app.properties", "-y");
         cli.ok("", "file", "delete", "prod/shop/old.properties");
@@ -112,6 +113,25 @@ class FullDiskIT {
 
         awaitStatus(server, token, 200);
         assertThat(cli.ok("", "get", "prod/shop/app.properties")).startsWith("a=1");
+    }
+
+    @Test
+    void write_atALeaderWithAFullDisk_waitsForTheNextLeader() throws Exception {
+        cluster = ServerCluster.prepare(3, directory);
+        ServerProcess server = cluster.servers().get(0);
+        SmallDisk small = SmallDisk.mount(server.dataDirectory(), 256);
+        disk = small;
+        cluster.start();
+        InProcessCli cli = new InProcessCli(directory, cluster.endpoints().get(1), cluster.token());
+        await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> {
+            cli.ok("", "cluster", "transfer", "n1");
+            cli.ok("a=1", "put", "prod/shop/app.properties");
+            assertThat(cluster.leader()).isSameAs(server);
+        });
+
+        small.fill();
+
+        cli.ok("a=2", "put", "prod/shop/app.properties", "--strategy", "immediate", "--timeout", "60");
     }
 
     /** Writes until the answer is as wanted. */

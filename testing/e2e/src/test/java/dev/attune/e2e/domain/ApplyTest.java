@@ -433,6 +433,23 @@ final class ApplyTest extends SharedNodeFixture {
     }
 
     @Test
+    void manyNewFiles_getOneLineEach_andHideNoChangedValue() throws Exception {
+        write("brief/old/default/a.yaml", "size: 1\ngone: 1\n");
+        ok("apply brief brief");
+        write("brief/old/default/a.yaml", "size: 2\n");
+        write("brief/old/east/a.yaml", "size: 3\n");
+        for (int i = 0; i < 20; i++) write("brief/fresh/default/f" + i + ".yaml", "added" + i + ": 1\n");
+        assertThat(exits(10, "apply brief brief --check")).contains("+added19: 1");
+        write("brief/fresh/east/f0.yaml", "added0: 2\n");
+
+        assertThat(exits(10, "apply brief brief --check -o json")).contains("+added19: 1");
+        assertThat(ok("apply brief brief"))
+                .contains("new brief/fresh/f19.yaml\n", "21 new files are not shown")
+                .contains("-size: 1", "-gone: 1", "+size: 2", "+size: 3")
+                .doesNotContain("+added");
+    }
+
+    @Test
     void rolloutWebhook_needsAPermittedDestination() throws Exception {
         write("hooked/app.yaml", "a: 1\n");
         try (RecordingReceiver receiver = new RecordingReceiver()) {

@@ -15,6 +15,7 @@ import dev.attune.cli.command.support.UnifiedDiff;
 import dev.attune.cli.migration.SkippedFile;
 import dev.attune.cli.mirror.MirrorVerifier;
 import dev.attune.cli.output.CliJson;
+import dev.attune.model.config.Coordinate;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -27,19 +28,24 @@ import java.util.stream.Stream;
 
 /** Formats plans and their results for people. */
 final class PlanText {
+    private static final int NEW_CONTENTS_MAX = 20;
+
     private PlanText() {}
 
     /** Returns the files with their diffs, the remarks and a summary. */
     static String describe(ApplyPlan plan, boolean diffs) {
         var text = new StringBuilder();
+        Set<Coordinate> brief = diffs ? selectBrief(plan) : Set.of();
         for (PlannedFile each : plan.files()) {
             text.append(describe(each)).append('\n');
             if (each.drift().settingsChanged()) text.append("  settings: " + settings(each) + "\n");
-            if (diffs)
+            if (diffs && !brief.contains(each.file()))
                 diff(each)
                         .lines()
                         .forEach(line -> text.append("  ").append(line).append('\n'));
         }
+        if (!brief.isEmpty())
+            text.append("The contents of " + brief.size() + " new files are not shown. --output json has them.\n");
         text.append(listSkipped("Left out:", plan.imported().skipped()));
         plan.notes()
                 .forEach(
@@ -51,6 +57,19 @@ final class PlanText {
                 .forEach(
                         each -> text.append(TimeFormatter.localizeMessage(each)).append('\n'));
         return text + summarize(plan);
+    }
+
+    /** Returns the new files if they are too many to read. It leaves out an overlay that may replace the values of an existing file. */
+    private static Set<Coordinate> selectBrief(ApplyPlan plan) {
+        Set<Coordinate> added = plan.files().stream()
+                .filter(each -> each.drift().kind() == DriftState.NEW)
+                .map(PlannedFile::file)
+                .collect(Collectors.toSet());
+        Set<Coordinate> brief = added.stream()
+                .filter(each -> added.contains(new Coordinate(
+                        each.environment(), each.application(), Coordinate.DEFAULT_CLUSTER, each.file())))
+                .collect(Collectors.toSet());
+        return brief.size() > NEW_CONTENTS_MAX ? brief : Set.of();
     }
 
     /** Returns what the release would meet: approvals, a freeze, or the stages of a rollout policy. */

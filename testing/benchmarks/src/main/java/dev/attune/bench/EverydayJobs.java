@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +30,7 @@ public final class EverydayJobs {
 
     private EverydayJobs() {}
 
-    /** Prints a table of the medians. The CPU time is the mean at the usual size. Exits with code 1 if a job failed. */
+    /** Prints a table of the median times and the least allocations. The CPU time is the mean at the usual size. Exits with code 1 if a job failed. */
     public static void main(String[] arguments) throws Exception {
         int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 3;
         Path launcher = Contender.Attune.findLauncher(Path.of(arguments.length > 1 ? arguments[1] : ""))
@@ -80,10 +81,9 @@ public final class EverydayJobs {
             cpu += self.childProcessorSeconds() - cpuBefore;
             megabytes.add(Math.max(0.1, (node.metric(ALLOCATED) - bytes) / 1e6));
         }
-        return new Cost(
-                RoundStatistics.of(millis).median(),
-                RoundStatistics.of(megabytes).median(),
-                cpu / runs);
+        // The counter includes the node's background work, such as its scans of new files, which only ever adds to a
+        // run.
+        return new Cost(RoundStatistics.of(millis).median(), Collections.min(megabytes), cpu / runs);
     }
 
     private static void print(Map<String, List<Cost>> rows) {

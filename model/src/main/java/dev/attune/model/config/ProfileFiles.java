@@ -55,8 +55,7 @@ public final class ProfileFiles {
      * @param environment replaces files in place of the profiles, if none of those has a usual name
      */
     public static List<String> selectShared(Collection<String> files, Collection<String> profiles, String environment) {
-        Collection<String> replacing =
-                profiles.stream().anyMatch(USUAL::contains) ? profiles : listProfiles(environment);
+        Collection<String> replacing = listDeciding(profiles, environment);
         List<String> selected = select(files, null).stream()
                 .filter(each -> !isReplaced(each, files, replacing))
                 .toList();
@@ -75,23 +74,64 @@ public final class ProfileFiles {
         return ordered;
     }
 
+    /** Works like {@link #orderForMerge(Collection, Collection, String)}, with the profiles and the environment of an instance. */
+    public static List<String> orderForMerge(Collection<String> files, InstanceSpec instance) {
+        List<String> profiles =
+                List.of(instance.labels().getOrDefault(LABEL, "").split(" "));
+        return orderForMerge(files, profiles, instance.environment());
+    }
+
+    /**
+     * Returns the files whose keys a reader merges if it names none, highest precedence first. A file for another usual profile is left out if
+     * it is {@linkplain #isReplaced replaced}, and otherwise comes last.
+     *
+     * @param files in alphabetical order, which stays if neither a profile nor the environment has a usual name
+     */
+    public static List<String> orderForMerge(
+            Collection<String> files, Collection<String> profiles, String environment) {
+        Collection<String> own = listDeciding(profiles, environment);
+        if (own.stream().noneMatch(USUAL::contains)) return List.copyOf(files);
+        Set<String> stems = listStems(files);
+        List<String> ordered = new ArrayList<>();
+        List<String> foreign = new ArrayList<>();
+        for (String file : files) {
+            Optional<String> profile = findEvidentProfileAmong(file, stems).filter(USUAL::contains);
+            if (profile.isEmpty() || own.contains(profile.get())) ordered.add(file);
+            else if (!isReplacedAmong(file, stems, own)) foreign.add(file);
+        }
+        ordered.addAll(foreign);
+        return ordered;
+    }
+
+    private static Collection<String> listDeciding(Collection<String> profiles, String environment) {
+        return profiles.stream().anyMatch(USUAL::contains) ? profiles : listProfiles(environment);
+    }
+
     /** Returns whether a file such as {@code db-dev.yaml} has a sibling for an active profile, such as {@code db-prod.yaml}, and is for none itself. */
     public static boolean isReplaced(String file, Collection<String> files, Collection<String> profiles) {
+        return USUAL_STEM.matcher(stem(file)).matches() && isReplacedAmong(file, listStems(files), profiles);
+    }
+
+    private static boolean isReplacedAmong(String file, Set<String> stems, Collection<String> profiles) {
         Matcher name = USUAL_STEM.matcher(stem(file));
         return name.matches()
                 && !profiles.contains(name.group(2))
-                && profiles.stream().anyMatch(each -> USUAL.contains(each) && hasStem(files, name.group(1) + each));
+                && profiles.stream().anyMatch(each -> USUAL.contains(each) && stems.contains(name.group(1) + each));
     }
 
     /** Returns the profile that a file is evidently for, even to a program without Spring. {@code ab-test.yaml} on its own is for none. */
     public static Optional<String> findEvidentProfile(String file, Collection<String> files) {
+        return findEvidentProfileAmong(file, listStems(files));
+    }
+
+    private static Optional<String> findEvidentProfileAmong(String file, Set<String> stems) {
         if (file.startsWith(BASE + "-")) return Optional.of(stem(file).substring(BASE.length() + 1));
         Matcher name = USUAL_STEM.matcher(stem(file));
         if (!name.matches()) return Optional.empty();
         String prefix = name.group(1);
         String profile = name.group(2);
-        boolean hasBase = !prefix.isEmpty() && hasStem(files, prefix.substring(0, prefix.length() - 1));
-        return hasBase || USUAL.stream().anyMatch(each -> !each.equals(profile) && hasStem(files, prefix + each))
+        boolean hasBase = !prefix.isEmpty() && stems.contains(prefix.substring(0, prefix.length() - 1));
+        return hasBase || USUAL.stream().anyMatch(each -> !each.equals(profile) && stems.contains(prefix + each))
                 ? Optional.of(profile)
                 : Optional.empty();
     }
@@ -99,9 +139,11 @@ public final class ProfileFiles {
     /** Returns the files that are not evidently for another profile than the environment's, in the given order. */
     public static List<String> selectForEnvironment(Collection<String> files, String environment) {
         Set<String> profiles = listProfiles(environment);
+        Set<String> stems = listStems(files);
         return files.stream()
-                .filter(each ->
-                        findEvidentProfile(each, files).map(profiles::contains).orElse(true))
+                .filter(each -> findEvidentProfileAmong(each, stems)
+                        .map(profiles::contains)
+                        .orElse(true))
                 .toList();
     }
 
@@ -114,8 +156,8 @@ public final class ProfileFiles {
         return profiles;
     }
 
-    private static boolean hasStem(Collection<String> files, String stem) {
-        return files.stream().anyMatch(each -> stem(each).equals(stem));
+    private static Set<String> listStems(Collection<String> files) {
+        return files.stream().map(ProfileFiles::stem).collect(Collectors.toSet());
     }
 
     /** Returns for each file of a profile those that have its name without the profile, highest precedence first. */

@@ -16,6 +16,7 @@ import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.Names;
+import dev.attune.model.config.ProfileFiles;
 import dev.attune.model.text.TextFile;
 import java.util.Collections;
 import java.util.HashMap;
@@ -65,7 +66,7 @@ public final class FileRenderer {
         List<FileContent> written = all.values().stream()
                 .filter(file -> excluded.stream().noneMatch(pattern -> pattern.matches(file.file())))
                 .toList();
-        List<FileContent> sources = (order.isEmpty() ? all.keySet() : order)
+        List<FileContent> sources = (order.isEmpty() ? ProfileFiles.orderForMerge(all.keySet(), instance) : order)
                 .stream()
                         .filter(name -> !Format.isFixed(name))
                         .map(all::get)

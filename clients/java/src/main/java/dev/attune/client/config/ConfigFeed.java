@@ -109,7 +109,7 @@ final class ConfigFeed extends Stream {
         this.working = new WorkingCache(resources.store());
         this.voting = new Voting(reporter.usage());
         this.decisions = new DecisionQueue(resources.listeners());
-        this.current = ConfigSnapshot.none(files, resources.layers());
+        this.current = ConfigSnapshot.none(instance, files, resources.layers());
         this.offered = current;
         this.restarts = new RestartPart(instance.canRestart(), role, reporter, decisions, this::applyDeferred);
         this.rollouts = new RolloutPart(
@@ -639,7 +639,7 @@ final class ConfigFeed extends Stream {
     }
 
     private String maskValues(String message) {
-        return new ConfigChange(ConfigSnapshot.none(files, resources.layers()), current).maskValues(message);
+        return new ConfigChange(ConfigSnapshot.none(instance, files, resources.layers()), current).maskValues(message);
     }
 
     boolean isRestartPlanned() {

@@ -7,13 +7,16 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.FlagSources;
+import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.MergedKeys;
 import dev.attune.model.config.NewPlaceholders;
 import dev.attune.model.config.Placeholders;
 import dev.attune.model.config.PlainKeys;
+import dev.attune.model.config.ProfileFiles;
 import dev.attune.model.session.UpdateHeader;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -25,6 +28,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +47,10 @@ public final class ConfigSnapshot {
     private final Map<String, FileContent> files;
     private final Map<String, String> keys;
     private final Set<String> maskedKeys;
-    private final List<String> order;
+    /** Takes the names of all files, and returns those whose keys count, highest precedence first. */
+    private final UnaryOperator<Collection<String>> order;
+
+    private final Collection<String> precedence;
     private final Layers layers;
 
     private ConfigSnapshot(
@@ -51,7 +58,7 @@ public final class ConfigSnapshot {
             ConfigSource source,
             long receivedMillis,
             SortedMap<String, FileContent> received,
-            List<String> order,
+            UnaryOperator<Collection<String>> order,
             Layers layers,
             HeldBack heldBack,
             @Nullable Set<Long> openWrites) {
@@ -64,7 +71,8 @@ public final class ConfigSnapshot {
         this.receivedMillis = receivedMillis;
         this.received = received;
         this.order = order;
-        Layers.Seen seen = layers.seen(merge(files, order));
+        this.precedence = order.apply(files.keySet());
+        Layers.Seen seen = layers.seen(merge(files, precedence));
         this.maskedKeys = findMaskedKeys(files, seen.keys());
         seen.keys().keySet().removeAll(maskedKeys);
         this.keys = Collections.unmodifiableMap(seen.keys());
@@ -110,13 +118,10 @@ public final class ConfigSnapshot {
                 file.layers());
     }
 
-    /**
-     * Merges the keys of all files. The first file that has a key wins, in the requested order or else by name. A list
-     * is taken from one file as a whole.
-     */
-    private static MergedKeys merge(Map<String, FileContent> files, List<String> order) {
+    /** Merges the keys of files. The first file that has a key wins, and a list is taken from one file as a whole. */
+    private static MergedKeys merge(Map<String, FileContent> files, Collection<String> precedence) {
         MergedKeys merged = new MergedKeys();
-        for (String name : order.isEmpty() ? files.keySet() : order) {
+        for (String name : precedence) {
             FileContent file = files.get(name);
             Map<String, String> keys = file == null ? null : file.keys();
             if (file == null || keys == null) continue;
@@ -127,8 +132,10 @@ public final class ConfigSnapshot {
         return merged;
     }
 
-    /** Returns an empty snapshot. */
-    static ConfigSnapshot none(List<String> order, Layers layers) {
+    /** Returns an empty snapshot for an instance that reads the named files, or all if it names none. */
+    static ConfigSnapshot none(InstanceSpec instance, List<String> named, Layers layers) {
+        UnaryOperator<Collection<String>> order =
+                all -> named.isEmpty() ? ProfileFiles.orderForMerge(all, instance) : named;
         return new ConfigSnapshot(0, ConfigSource.NONE, 0, new TreeMap<>(), order, layers, HeldBack.NOTHING, null);
     }
 
@@ -288,10 +295,11 @@ public final class ConfigSnapshot {
         return files;
     }
 
-    /** Returns this snapshot with keys and placeholders that take their values only from these files; the first wins. No name stands for all. */
+    /** Returns this snapshot with keys and placeholders that take their values only from these files; the first wins. */
     public ConfigSnapshot selectFiles(List<String> names) {
+        List<String> selected = List.copyOf(names);
         return new ConfigSnapshot(
-                revision, source, receivedMillis, received, List.copyOf(names), layers, heldBack, openWrites);
+                revision, source, receivedMillis, received, all -> selected, layers, heldBack, openWrites);
     }
 
     /** Returns the keys of a file whose placeholders have neither a value nor a default, each with the missing names. */
@@ -302,7 +310,7 @@ public final class ConfigSnapshot {
                 || content.layers().isEmpty()
                 || written.values().stream().allMatch(Placeholders::isPlain)) return Map.of();
         Placeholders placeholders =
-                layers.seen(merge(heldBack.applyTo(received), order)).placeholders();
+                layers.seen(merge(heldBack.applyTo(received), precedence)).placeholders();
         Map<String, Set<String>> missing = new LinkedHashMap<>();
         written.forEach(
                 (key, value) -> missing.put(key, placeholders.resolve(value).unresolved()));
@@ -354,7 +362,7 @@ public final class ConfigSnapshot {
     /** Returns the source whose value for {@code key} takes precedence over the value in {@code file}, if any. */
     Optional<String> findOverridingSource(String file, String key) {
         if (layers.over().apply(key) != null) return Optional.of("a system property or an environment variable");
-        for (String name : order.isEmpty() ? files.keySet() : order) {
+        for (String name : precedence) {
             if (name.equals(file)) break;
             FileContent earlier = files.get(name);
             if (earlier != null && earlier.keys() != null && earlier.keys().containsKey(key))

@@ -9,6 +9,7 @@ import dev.attune.config.resolve.Layer;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.MergedKeys;
 import dev.attune.model.config.Placeholders;
+import dev.attune.model.config.ProfileFiles;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.memory.NodeLimits;
 import java.util.ArrayList;
@@ -123,7 +124,8 @@ public final class EffectiveChange {
                 files.put(each.file().file(), each);
         // Many files can import the same keys, so only one file's keys are held at a time.
         MergedKeys merged = new MergedKeys();
-        files.values()
+        ProfileFiles.orderForMerge(files.keySet(), List.of(), changed.file().environment()).stream()
+                .map(files::get)
                 .forEach(layer ->
                         merged.add(EffectiveKeys.of(layer, visible::get).keys()));
         DerivedMemoryLimit limit = ExpansionLimit.forStoredFiles(NodeLimits.parsing());

@@ -121,7 +121,7 @@ final class ApplicationFollower {
         this.environment = environment;
         this.application = application;
         this.keyspace = keyspace;
-        this.state = new ApplicationState(application, cache);
+        this.state = new ApplicationState(environment, application, cache);
         this.secrets = secrets;
         this.catalog = memory.subscriptions().reservation();
         this.reader = new ApplicationReader(keyspace, cache, environment, application);

@@ -37,6 +37,7 @@ final class ApplicationState {
     private static final long IMPORT_BYTES = 120;
     private static final int RULES_WEIGHT = 4;
 
+    private final String environment;
     private final String application;
     /** By application and file name, then cluster. */
     private final Map<FileName, Map<String, Entry>> files = new HashMap<>();
@@ -57,8 +58,9 @@ final class ApplicationState {
     // The size at which an update was last found to be large.
     private volatile long expandedBytes;
 
-    ApplicationState(String application, FileCache cache) {
+    ApplicationState(String environment, String application, FileCache cache) {
         this.cache = cache;
+        this.environment = environment;
         this.application = application;
     }
 
@@ -442,7 +444,7 @@ final class ApplicationState {
 
     private Contents contents(ViewKey view, Collection<String> all, Function<FileName, @Nullable Loaded> find) {
         requireSuitableThread(expandedBytes);
-        return new Contents(application, all, view, find, bytes -> {
+        return new Contents(environment, application, all, view, find, bytes -> {
             cache.admitUpdate(application, bytes);
             requireSuitableThread(bytes);
         });

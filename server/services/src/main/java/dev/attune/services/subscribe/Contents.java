@@ -11,6 +11,7 @@ import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.FlagSources;
 import dev.attune.model.config.MergedKeys;
 import dev.attune.model.config.Placeholders;
+import dev.attune.model.config.ProfileFiles;
 import dev.attune.services.memory.NodeLimits;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Placeholders are either left as written or resolved against all the reader's files. Not thread-safe.
  */
 final class Contents {
+    private final String environment;
     private final String application;
     private final Collection<String> names;
     private final ViewKey view;
@@ -40,17 +42,19 @@ final class Contents {
     private long bytes;
 
     /**
-     * @param names the application's files, in order of precedence
+     * @param names the application's files, in alphabetical order
      * @param find the release that the reader gets of a file; null for none
      * @param admit receives the estimated memory as it grows, and throws to end the work
      */
     Contents(
+            String environment,
             String application,
             Collection<String> names,
             ViewKey view,
             Function<FileName, @Nullable Loaded> find,
             LongConsumer admit) {
         this.admit = admit;
+        this.environment = environment;
         this.application = application;
         this.names = names;
         this.view = view;
@@ -156,13 +160,17 @@ final class Contents {
         Map<String, String> all = everything;
         if (all == null) {
             long parsedBytes = 0;
+            List<String> present = new ArrayList<>();
             for (String each : names) {
                 Loaded loaded = view.sees(each) ? find.apply(view.locate(application, each)) : null;
-                if (loaded != null) parsedBytes += loaded.parsed().bytes();
+                if (loaded == null) continue;
+                present.add(each);
+                parsedBytes += loaded.parsed().bytes();
             }
             admit.accept(parsedBytes);
             MergedKeys merged = new MergedKeys();
-            for (String each : names) if (view.sees(each)) effective(each).ifPresent(found -> merged.add(found.keys()));
+            for (String each : ProfileFiles.orderForMerge(present, List.of(), environment))
+                effective(each).ifPresent(found -> merged.add(found.keys()));
             everything = all = merged.keys();
         }
         return all.get(name);

@@ -27,7 +27,7 @@ public record DeniedSecrets(long revision, Set<String> applications, Map<String,
     /**
      * Returns the missing grants by key. Decrypts nothing.
      *
-     * @param files in order of precedence
+     * @param files in alphabetical order
      */
     static Map<String, List<String>> findGrants(
             InstanceSpec instance, List<String> files, Contents contents, SecretAccess access) {
@@ -35,7 +35,7 @@ public record DeniedSecrets(long revision, Set<String> applications, Map<String,
         ProfileView profiles = label == null ? null : new ProfileView(label, instance.environment(), files, contents);
         Map<String, List<String>> found = new HashMap<>();
         Set<String> seen = new HashSet<>();
-        for (String file : files) {
+        for (String file : profiles == null ? ProfileFiles.orderForMerge(files, instance) : files) {
             Map<String, EffectiveKeys.Value> values = profiles == null
                     ? contents.effective(file).map(EffectiveKeys::values).orElse(Map.of())
                     : profiles.listValues(file);

@@ -98,7 +98,7 @@ public final class EffectiveRoutes implements Routes {
         if (!found.skipped().isEmpty())
             RequestWarnings.addNote("These files are not shown, because they are for other profiles than "
                     + instance.environment() + ": " + String.join(", ", found.skipped())
-                    + ". The SDK reads them too. For Spring, name the active profiles with --profile.");
+                    + ". For Spring, name the active profiles with --profile.");
         boolean skips = !instance.labels().containsKey(ProfileFiles.LABEL)
                 && found.files().stream()
                         .flatMap(file -> file.layers().stream())

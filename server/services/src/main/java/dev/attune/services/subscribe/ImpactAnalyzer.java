@@ -128,7 +128,7 @@ public final class ImpactAnalyzer {
                 .filter(file -> read.applications().contains(file.application()))
                 .toList();
         if (used.isEmpty()) return List.of();
-        ApplicationState state = state(application, read, cache);
+        ApplicationState state = state(used.getFirst().environment(), application, read, cache);
         // Instances with equal lookup parameters get the same files, so each combination is evaluated once.
         Map<LookupKey, Boolean> known = new HashMap<>();
         List<InstanceRecord> touched = new ArrayList<>();
@@ -147,8 +147,9 @@ public final class ImpactAnalyzer {
         return touched;
     }
 
-    static ApplicationState state(String application, ApplicationReader.Result read, FileCache cache) {
-        ApplicationState state = new ApplicationState(application, cache);
+    static ApplicationState state(
+            String environment, String application, ApplicationReader.Result read, FileCache cache) {
+        ApplicationState state = new ApplicationState(environment, application, cache);
         for (ApplicationReader.Found each : read.files())
             if (!each.pointer().served().isEmpty())
                 state.put(new ApplicationState.Entry(

@@ -5,11 +5,14 @@ import dev.attune.config.format.Format;
 import dev.attune.http.SseStream;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
+import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.MergedKeys;
 import dev.attune.model.config.PackedKeys;
+import dev.attune.model.config.ProfileFiles;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Sends each update of one subscription as an event with the merged keys of all its files. Thread-safe. */
@@ -18,12 +21,14 @@ final class MergedEventSender {
     private static final int KEY_BYTES = 180;
 
     private final SseStream stream;
+    private final InstanceSpec instance;
     private final Map<String, KeysOfFile> files = new TreeMap<>();
 
     private record KeysOfFile(Map<String, String> keys, boolean masked) {}
 
-    MergedEventSender(SseStream stream) {
+    MergedEventSender(SseStream stream, InstanceSpec instance) {
         this.stream = stream;
+        this.instance = instance;
     }
 
     /** Returns false if the stream has no room. The next update is then a complete one. */
@@ -47,11 +52,13 @@ final class MergedEventSender {
         MergedKeys merged = new MergedKeys();
         Map<String, String> keys = new LinkedHashMap<>();
         Map<String, String> masked = new LinkedHashMap<>();
-        for (KeysOfFile file : files.values())
+        for (String name : ProfileFiles.orderForMerge(files.keySet(), instance)) {
+            KeysOfFile file = Objects.requireNonNull(files.get(name));
             for (String key : merged.add(file.keys)) {
                 String value = file.keys.getOrDefault(key, "");
                 (file.masked && value.contains(MaskedSecrets.MASK) ? masked : keys).put(key, value);
             }
+        }
         return new MergedConfigEvent(revision, keys, masked.isEmpty() ? null : masked);
     }
 }

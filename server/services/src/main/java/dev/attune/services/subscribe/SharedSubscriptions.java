@@ -196,7 +196,7 @@ public final class SharedSubscriptions implements SubscriptionService {
         return createCountedReader(instance, held, 0)
                 .loadAt(revision)
                 .thenCompose(read -> build(read, () -> {
-                    ApplicationState state = ImpactAnalyzer.state(application, read, cache);
+                    ApplicationState state = ImpactAnalyzer.state(environment, application, read, cache);
                     ConfigUpdate update = state.complete(view, state.selection(instance));
                     SecretAccess access = createAccess(caller, instance);
                     ConfigUpdate revealed = secrets.revealed(environment, application, update, access);
@@ -232,7 +232,8 @@ public final class SharedSubscriptions implements SubscriptionService {
                 .thenCompose(reserved ->
                         createCountedReader(instance, held, reserved).loadAtLeast(0, Set.of()))
                 .thenCompose(read -> build(read, () -> {
-                    ApplicationState state = ImpactAnalyzer.state(instance.application(), read, cache);
+                    ApplicationState state =
+                            ImpactAnalyzer.state(instance.environment(), instance.application(), read, cache);
                     List<String> names =
                             state.names().stream().filter(view::sees).toList();
                     Contents contents = state.contents(view, state.selection(instance));
@@ -280,7 +281,7 @@ public final class SharedSubscriptions implements SubscriptionService {
             ApplicationReader.Result read, InstanceSpec instance, boolean ownProfile, Principal caller) {
         FilePermissions rights = caller.rights();
         SecretAccess access = createAccess(caller, instance);
-        ApplicationState state = ImpactAnalyzer.state(instance.application(), read, cache);
+        ApplicationState state = ImpactAnalyzer.state(instance.environment(), instance.application(), read, cache);
         ViewKey view = new ViewKey(Lookup.order(instance.cluster(), instance.dataCentre()), Set.of());
         CanarySelection selection = state.selection(instance);
         Contents everything = state.contents(view, selection);

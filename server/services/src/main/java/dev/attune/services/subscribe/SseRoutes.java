@@ -87,7 +87,7 @@ public final class SseRoutes implements Routes {
                 request.principal(), new SubscriptionService.Criteria(spec, files, false, after));
         return Reply.events(stream -> {
                     Predicate<SubscriptionMessage> sender =
-                            merged ? new MergedEventSender(stream)::send : message -> send(stream, message);
+                            merged ? new MergedEventSender(stream, spec)::send : message -> send(stream, message);
                     follow(stream, sender, register(request, spec, files), wanted);
                 })
                 .now();

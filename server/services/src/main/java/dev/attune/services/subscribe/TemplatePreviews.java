@@ -9,6 +9,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.MergedKeys;
+import dev.attune.model.config.ProfileFiles;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.memory.NodeLimits;
 import dev.attune.services.secrets.Secrets;
@@ -26,23 +27,31 @@ final class TemplatePreviews {
                 .filter(file -> TemplateRenderer.isTemplate(file.file()))
                 .toList();
         if (templates.isEmpty()) return List.of();
-        TemplateRenderer renderer = new TemplateRenderer(mergeKeys(found), parseSources(found), instance);
+        List<EffectiveFiles.EffectiveFile> sources = listSources(found, instance);
+        TemplateRenderer renderer = new TemplateRenderer(mergeKeys(sources), parse(sources), instance);
         return templates.stream().map(file -> render(renderer, file)).toList();
     }
 
-    private static List<Document> parseSources(EffectiveFiles found) {
-        return found.files().stream()
-                .filter(file -> !Format.isFixed(file.content().file()))
+    private static List<EffectiveFiles.EffectiveFile> listSources(EffectiveFiles found, InstanceSpec instance) {
+        Map<String, EffectiveFiles.EffectiveFile> byName = new LinkedHashMap<>();
+        found.files().forEach(file -> byName.put(file.content().file(), file));
+        return ProfileFiles.orderForMerge(byName.keySet(), instance).stream()
+                .filter(name -> !Format.isFixed(name))
+                .map(byName::get)
+                .toList();
+    }
+
+    private static List<Document> parse(List<EffectiveFiles.EffectiveFile> sources) {
+        return sources.stream()
                 .flatMap(file -> file.layers().stream())
                 .filter(layer -> layer.keys() != null)
                 .map(layer -> Document.of(layer, NodeLimits.parsing()))
                 .toList();
     }
 
-    private static Map<String, String> mergeKeys(EffectiveFiles found) {
+    private static Map<String, String> mergeKeys(List<EffectiveFiles.EffectiveFile> sources) {
         MergedKeys merged = new MergedKeys();
-        for (EffectiveFiles.EffectiveFile file : found.files()) {
-            if (Format.isFixed(file.content().file())) continue;
+        for (EffectiveFiles.EffectiveFile file : sources) {
             Map<String, String> keys = new LinkedHashMap<>();
             file.keys().forEach(each -> keys.put(each.key(), each.value()));
             merged.add(keys);

@@ -1,0 +1,96 @@
+package dev.attune.e2e.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.attune.client.AttuneClient;
+import dev.attune.client.config.Config;
+import dev.attune.harness.rest.RestClient;
+import dev.attune.model.config.InstanceSpec;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Every reader that merges the files of an application prefers those of its environment. */
+final class ProfileMergeTest extends SharedNodeFixture {
+    @ParameterizedTest
+    @CsvSource({"prod, live, quiet, error", "prod-eu, live, quiet, error", "dev, toy, loud, debug"})
+    void filesOfOtherProfiles_overrideNothing(String environment, String url, String mode, String level)
+            throws Exception {
+        String application = environment + "/shop";
+        putProfiles(application);
+        put(application + "/out.txt.attune.mustache", "{{link}} {{mode}} {{level}}");
+        Map<String, String> expected = Map.of("url", url, "link", "to-" + url, "mode", mode, "level", level);
+        String rendered = "to-" + url + " " + mode + " " + level;
+
+        try (AttuneClient client = connect()) {
+            Config config = client.config(InstanceSpec.of("sdk", environment, "shop"));
+            assertThat(config.snapshot().keys()).containsAllEntriesOf(expected);
+            assertThat(config.snapshot().files()).containsKeys("db-dev.yaml", "db-prod.yaml");
+        }
+        assertThat(readMergedStream(environment)).containsAllEntriesOf(expected);
+        assertThat(ok("application effective " + application + " --render out.txt"))
+                .contains(rendered);
+        Path folder = directory.resolve(environment);
+        ok("agent " + application + " --once --dir " + folder);
+        assertThat(folder.resolve("out.txt")).hasContent(rendered);
+    }
+
+    @Test
+    void fileWithoutReplacement_keepsItsOwnKeys_untilOneIsAdded() {
+        put("prod/late/db.yaml", "url: plain\n");
+        put("prod/late/db-dev.yaml", "url: toy\nnoise: loud\n");
+        try (AttuneClient client = connect()) {
+            Config config = client.config(InstanceSpec.of("sdk", "prod", "late"));
+            assertThat(config.snapshot().keys()).isEqualTo(Map.of("url", "plain", "noise", "loud"));
+
+            put("prod/late/db-prod.yaml", "url: live\n");
+
+            assertThat(config.snapshot().keys()).isEqualTo(Map.of("url", "live"));
+        }
+    }
+
+    @Test
+    void environmentWithAnotherName_keepsTheAlphabeticalOrder() {
+        putProfiles("sandbox/shop");
+        try (AttuneClient client = connect()) {
+            Config config = client.config(InstanceSpec.of("sdk", "sandbox", "shop"));
+            assertThat(config.snapshot().keys()).containsEntry("url", "toy");
+        }
+    }
+
+    private void putProfiles(String application) {
+        put(application + "/db-dev.yaml", "url: toy\nnoise: loud\n");
+        put(application + "/db-prod.yaml", "url: live\n");
+        put(application + "/application.yaml", "link: to-${url}\nmode: ${noise:quiet}\nlevel: error\n");
+        put(application + "/application-dev.yaml", "level: debug\n");
+    }
+
+    private AttuneClient connect() {
+        return AttuneClient.builder()
+                .endpoints(node.cli().endpoints())
+                .token(node.cli().token())
+                .snapshotDirectory(null)
+                .startTimeout(Duration.ofMinutes(1))
+                .build();
+    }
+
+    private Map<String, String> readMergedStream(String environment) throws Exception {
+        record Event(long revision, Map<String, String> keys) {}
+        try (Stream<String> lines = RestClient.of(node.cli().endpoints())
+                .withToken(node.cli().token())
+                .get("/api/v1/envs/" + environment + "/apps/shop/subscribe?merged=true", BodyHandlers.ofLines())
+                .body()) {
+            String data =
+                    lines.filter(each -> each.startsWith("data:")).findFirst().orElseThrow();
+            return new ObjectMapper()
+                    .readValue(data.substring("data:".length()), Event.class)
+                    .keys();
+        }
+    }
+}

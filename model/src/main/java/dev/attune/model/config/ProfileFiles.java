@@ -74,33 +74,28 @@ public final class ProfileFiles {
         return ordered;
     }
 
-    /** Works like {@link #orderForMerge(Collection, Collection, String)}, with the profiles and the environment of an instance. */
-    public static List<String> orderForMerge(Collection<String> files, InstanceSpec instance) {
+    /** Works like {@link #selectForMerge(Collection, Collection, String)}, with the profiles and the environment of an instance. */
+    public static List<String> selectForMerge(Collection<String> files, InstanceSpec instance) {
         List<String> profiles =
                 List.of(instance.labels().getOrDefault(LABEL, "").split(" "));
-        return orderForMerge(files, profiles, instance.environment());
+        return selectForMerge(files, profiles, instance.environment());
     }
 
     /**
-     * Returns the files whose keys a reader merges if it names none, highest precedence first. A file for another usual profile is left out if
-     * it is {@linkplain #isReplaced replaced}, and otherwise comes last.
-     *
-     * @param files in alphabetical order, which stays if neither a profile nor the environment has a usual name
+     * Returns the files whose keys a reader merges if it names none, in the given order. If one of its profiles or its environment has a usual
+     * name, those that are evidently for another usual profile are left out.
      */
-    public static List<String> orderForMerge(
+    public static List<String> selectForMerge(
             Collection<String> files, Collection<String> profiles, String environment) {
         Collection<String> own = listDeciding(profiles, environment);
         if (own.stream().noneMatch(USUAL::contains)) return List.copyOf(files);
         Set<String> stems = listStems(files);
-        List<String> ordered = new ArrayList<>();
-        List<String> foreign = new ArrayList<>();
-        for (String file : files) {
-            Optional<String> profile = findEvidentProfileAmong(file, stems).filter(USUAL::contains);
-            if (profile.isEmpty() || own.contains(profile.get())) ordered.add(file);
-            else if (!isReplacedAmong(file, stems, own)) foreign.add(file);
-        }
-        ordered.addAll(foreign);
-        return ordered;
+        return files.stream()
+                .filter(file -> findEvidentProfileAmong(file, stems)
+                        .filter(USUAL::contains)
+                        .map(own::contains)
+                        .orElse(true))
+                .toList();
     }
 
     private static Collection<String> listDeciding(Collection<String> profiles, String environment) {
@@ -109,14 +104,12 @@ public final class ProfileFiles {
 
     /** Returns whether a file such as {@code db-dev.yaml} has a sibling for an active profile, such as {@code db-prod.yaml}, and is for none itself. */
     public static boolean isReplaced(String file, Collection<String> files, Collection<String> profiles) {
-        return USUAL_STEM.matcher(stem(file)).matches() && isReplacedAmong(file, listStems(files), profiles);
-    }
-
-    private static boolean isReplacedAmong(String file, Set<String> stems, Collection<String> profiles) {
         Matcher name = USUAL_STEM.matcher(stem(file));
         return name.matches()
                 && !profiles.contains(name.group(2))
-                && profiles.stream().anyMatch(each -> USUAL.contains(each) && stems.contains(name.group(1) + each));
+                && profiles.stream()
+                        .anyMatch(
+                                each -> USUAL.contains(each) && listStems(files).contains(name.group(1) + each));
     }
 
     /** Returns the profile that a file is evidently for, even to a program without Spring. {@code ab-test.yaml} on its own is for none. */

@@ -66,7 +66,7 @@ public final class FileRenderer {
         List<FileContent> written = all.values().stream()
                 .filter(file -> excluded.stream().noneMatch(pattern -> pattern.matches(file.file())))
                 .toList();
-        List<FileContent> sources = (order.isEmpty() ? ProfileFiles.orderForMerge(all.keySet(), instance) : order)
+        List<FileContent> sources = (order.isEmpty() ? ProfileFiles.selectForMerge(all.keySet(), instance) : order)
                 .stream()
                         .filter(name -> !Format.isFixed(name))
                         .map(all::get)

@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,7 +51,7 @@ public final class ConfigSnapshot {
     /** Takes the names of all files, and returns those whose keys count, highest precedence first. */
     private final UnaryOperator<Collection<String>> order;
 
-    private final Collection<String> precedence;
+    private final Set<String> precedence;
     private final Layers layers;
 
     private ConfigSnapshot(
@@ -71,7 +72,7 @@ public final class ConfigSnapshot {
         this.receivedMillis = receivedMillis;
         this.received = received;
         this.order = order;
-        this.precedence = order.apply(files.keySet());
+        this.precedence = new LinkedHashSet<>(order.apply(files.keySet()));
         Layers.Seen seen = layers.seen(merge(files, precedence));
         this.maskedKeys = findMaskedKeys(files, seen.keys());
         seen.keys().keySet().removeAll(maskedKeys);
@@ -135,7 +136,7 @@ public final class ConfigSnapshot {
     /** Returns an empty snapshot for an instance that reads the named files, or all if it names none. */
     static ConfigSnapshot none(InstanceSpec instance, List<String> named, Layers layers) {
         UnaryOperator<Collection<String>> order =
-                all -> named.isEmpty() ? ProfileFiles.orderForMerge(all, instance) : named;
+                all -> named.isEmpty() ? ProfileFiles.selectForMerge(all, instance) : named;
         return new ConfigSnapshot(0, ConfigSource.NONE, 0, new TreeMap<>(), order, layers, HeldBack.NOTHING, null);
     }
 
@@ -357,6 +358,11 @@ public final class ConfigSnapshot {
     /** Returns the keys of all files. If several files have a key, the file with the highest precedence wins. */
     public Map<String, String> keys() {
         return keys;
+    }
+
+    /** Returns whether a file exists, but is for another profile, so that {@link #keys} has none of its keys. */
+    boolean isLeftOut(String file) {
+        return files.containsKey(file) && !precedence.contains(file);
     }
 
     /** Returns the source whose value for {@code key} takes precedence over the value in {@code file}, if any. */

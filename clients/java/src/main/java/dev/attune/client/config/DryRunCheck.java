@@ -186,8 +186,8 @@ final class DryRunCheck {
     }
 
     private Entry infer(String file, String key, String placeholders) {
-        KeyStatus overridden = KeyStatusTable.findOverride(checked.after(), file, key);
-        if (overridden != null) return new Entry(overridden, Warning.NONE);
+        KeyStatus noEffect = KeyStatusTable.findNoEffect(checked, file, key, usage);
+        if (noEffect != null) return new Entry(noEffect, Warning.NONE);
         Effect effect = usage.infer(key, Long.MAX_VALUE).effect();
         boolean read = effect == Effect.LIVE || usage.readKeys().contains(key);
         if (!read && (usage.isUntracked() || placeholders.contains("${" + key)))

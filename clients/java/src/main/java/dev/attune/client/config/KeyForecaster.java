@@ -46,7 +46,7 @@ final class KeyForecaster {
 
     private KeyStatus.Effect predict(ConfigSnapshot snapshot, String file, String key) {
         if (usage.isUntracked()) return declared.getOrDefault(key, KeyStatus.Effect.UNKNOWN);
-        if (snapshot.findOverridingSource(file, key).isPresent()) return KeyStatus.Effect.OVERRIDDEN;
-        return usage.infer(key, 0).effect();
+        KeyStatus noEffect = KeyStatusTable.findNoEffect(snapshot, file, key, usage);
+        return (noEffect != null ? noEffect : usage.infer(key, 0)).effect();
     }
 }

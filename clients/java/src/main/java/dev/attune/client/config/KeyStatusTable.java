@@ -54,6 +54,7 @@ final class KeyStatusTable {
         List<KeyStatus> recorded = new ArrayList<>();
         boolean atStartup = change.before().source() == ConfigSource.NONE;
         Set<String> changedFiles = change.changedFiles();
+        updateOverrides(change);
         for (String file : changedFiles) {
             Map<String, Entry> entries = startRelease(file);
             for (String key : atStartup ? Set.<String>of() : change.changedKeys(file)) {
@@ -62,7 +63,7 @@ final class KeyStatusTable {
                 if (status == null
                         && KeyAliases.isAliasOfAny(key, result.statuses().keySet())) continue;
                 if (status == null && !failure.isEmpty()) status = new KeyStatus(key, KeyStatus.Effect.FAILED, failure);
-                if (status == null) status = findOverride(change.after(), file, key);
+                if (status == null) status = findNoEffect(change, file, key, usage);
                 Entry entry = next(entries.get(key), status, change, key, generation);
                 entries.put(key, entry);
                 if (entry.is(KeyStatus.Effect.OVERRIDDEN)
@@ -148,12 +149,29 @@ final class KeyStatusTable {
         return new Entry(status != null ? status : former.status, generation, former.running, true);
     }
 
-    /** Returns the status of a key that another source overrides, or else null. */
-    static @Nullable KeyStatus findOverride(ConfigSnapshot snapshot, String file, String key) {
+    /** A change of one file can end an override of another file's key. Statuses that a participant gave stay. */
+    private void updateOverrides(ConfigChange change) {
+        files.forEach((file, entries) -> entries.replaceAll((key, each) -> each.is(KeyStatus.Effect.OVERRIDDEN)
+                        && Objects.equals(each.status, findNoEffect(change.before(), file, key, usage))
+                ? new Entry(findNoEffect(change, file, key, usage), each.generation, each.running, each.latest)
+                : each));
+    }
+
+    /** Returns the status of a changed key that has no effect, or else null. That of a deleted file had one unless it was overridden. */
+    static @Nullable KeyStatus findNoEffect(ConfigChange change, String file, String key, KeyUsage usage) {
+        return findNoEffect(
+                change.after().files().containsKey(file) ? change.after() : change.before(), file, key, usage);
+    }
+
+    /** Returns the status of a key that another source overrides, or that is in the file of another profile; otherwise null. */
+    static @Nullable KeyStatus findNoEffect(ConfigSnapshot snapshot, String file, String key, KeyUsage usage) {
         if (key.equals(file)) return null;
         return snapshot.findOverridingSource(file, key)
                 .map(source -> new KeyStatus(key, KeyStatus.Effect.OVERRIDDEN, "by " + source))
-                .orElse(null);
+                .orElse(
+                        snapshot.isLeftOut(file) && !usage.isUntracked()
+                                ? new KeyStatus(key, KeyStatus.Effect.NOT_READ)
+                                : null);
     }
 
     private @Nullable String findFile(ConfigSnapshot snapshot, String key, Set<String> changedFiles) {

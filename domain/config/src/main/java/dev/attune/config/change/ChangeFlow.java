@@ -160,7 +160,9 @@ public final class ChangeFlow {
         if (!states.contains(change.state()))
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
-                    "A change that is " + change.state().label() + " cannot be " + what + " (needed: "
+                    "A change that is "
+                            + (wasClosed(change) ? "closed" : change.state().label()) + " cannot be " + what
+                            + " (needed: "
                             + states.stream().sorted().map(ChangeState::label).collect(Collectors.joining(", "))
                             + ").");
     }

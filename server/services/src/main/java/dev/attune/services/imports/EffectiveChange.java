@@ -124,7 +124,11 @@ public final class EffectiveChange {
                 files.put(each.file().file(), each);
         // Many files can import the same keys, so only one file's keys are held at a time.
         MergedKeys merged = new MergedKeys();
-        ProfileFiles.orderForMerge(files.keySet(), List.of(), changed.file().environment()).stream()
+        List<String> selected = ProfileFiles.selectForMerge(
+                files.keySet(), List.of(), changed.file().environment());
+        // A reader can ask for the file of another profile, so its placeholders must resolve too.
+        Stream.concat(selected.stream(), files.keySet().stream())
+                .distinct()
                 .map(files::get)
                 .forEach(layer ->
                         merged.add(EffectiveKeys.of(layer, visible::get).keys()));

@@ -42,7 +42,7 @@ final class Contents {
     private long bytes;
 
     /**
-     * @param names the application's files, in alphabetical order
+     * @param names the application's files, in order of precedence
      * @param find the release that the reader gets of a file; null for none
      * @param admit receives the estimated memory as it grows, and throws to end the work
      */
@@ -156,6 +156,11 @@ final class Contents {
         return placeholders.resolve(written);
     }
 
+    /** Returns those of its files whose keys count for a reader without Spring profiles. */
+    List<String> selectMerged(List<String> files) {
+        return view.files().isEmpty() ? ProfileFiles.selectForMerge(files, List.of(), environment) : files;
+    }
+
     private @Nullable String value(String name) {
         Map<String, String> all = everything;
         if (all == null) {
@@ -169,8 +174,7 @@ final class Contents {
             }
             admit.accept(parsedBytes);
             MergedKeys merged = new MergedKeys();
-            for (String each : ProfileFiles.orderForMerge(present, List.of(), environment))
-                effective(each).ifPresent(found -> merged.add(found.keys()));
+            for (String each : selectMerged(present)) effective(each).ifPresent(found -> merged.add(found.keys()));
             everything = all = merged.keys();
         }
         return all.get(name);

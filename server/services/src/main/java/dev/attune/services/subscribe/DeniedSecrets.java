@@ -27,7 +27,7 @@ public record DeniedSecrets(long revision, Set<String> applications, Map<String,
     /**
      * Returns the missing grants by key. Decrypts nothing.
      *
-     * @param files in alphabetical order
+     * @param files in order of precedence
      */
     static Map<String, List<String>> findGrants(
             InstanceSpec instance, List<String> files, Contents contents, SecretAccess access) {
@@ -35,7 +35,7 @@ public record DeniedSecrets(long revision, Set<String> applications, Map<String,
         ProfileView profiles = label == null ? null : new ProfileView(label, instance.environment(), files, contents);
         Map<String, List<String>> found = new HashMap<>();
         Set<String> seen = new HashSet<>();
-        for (String file : profiles == null ? ProfileFiles.orderForMerge(files, instance) : files) {
+        for (String file : profiles == null ? contents.selectMerged(files) : files) {
             Map<String, EffectiveKeys.Value> values = profiles == null
                     ? contents.effective(file).map(EffectiveKeys::values).orElse(Map.of())
                     : profiles.listValues(file);

@@ -22,13 +22,15 @@ final class MergedEventSender {
 
     private final SseStream stream;
     private final InstanceSpec instance;
+    private final boolean namesFiles;
     private final Map<String, KeysOfFile> files = new TreeMap<>();
 
     private record KeysOfFile(Map<String, String> keys, boolean masked) {}
 
-    MergedEventSender(SseStream stream, InstanceSpec instance) {
+    MergedEventSender(SseStream stream, InstanceSpec instance, boolean namesFiles) {
         this.stream = stream;
         this.instance = instance;
+        this.namesFiles = namesFiles;
     }
 
     /** Returns false if the stream has no room. The next update is then a complete one. */
@@ -52,7 +54,7 @@ final class MergedEventSender {
         MergedKeys merged = new MergedKeys();
         Map<String, String> keys = new LinkedHashMap<>();
         Map<String, String> masked = new LinkedHashMap<>();
-        for (String name : ProfileFiles.orderForMerge(files.keySet(), instance)) {
+        for (String name : namesFiles ? files.keySet() : ProfileFiles.selectForMerge(files.keySet(), instance)) {
             KeysOfFile file = Objects.requireNonNull(files.get(name));
             for (String key : merged.add(file.keys)) {
                 String value = file.keys.getOrDefault(key, "");

@@ -86,8 +86,9 @@ public final class SseRoutes implements Routes {
         Function<SubscriptionSink, SubscriptionService.Subscription> wanted = subscriptions.subscribe(
                 request.principal(), new SubscriptionService.Criteria(spec, files, false, after));
         return Reply.events(stream -> {
-                    Predicate<SubscriptionMessage> sender =
-                            merged ? new MergedEventSender(stream, spec)::send : message -> send(stream, message);
+                    Predicate<SubscriptionMessage> sender = merged
+                            ? new MergedEventSender(stream, spec, !files.isEmpty())::send
+                            : message -> send(stream, message);
                     follow(stream, sender, register(request, spec, files), wanted);
                 })
                 .now();

@@ -35,7 +35,7 @@ final class TemplatePreviews {
     private static List<EffectiveFiles.EffectiveFile> listSources(EffectiveFiles found, InstanceSpec instance) {
         Map<String, EffectiveFiles.EffectiveFile> byName = new LinkedHashMap<>();
         found.files().forEach(file -> byName.put(file.content().file(), file));
-        return ProfileFiles.orderForMerge(byName.keySet(), instance).stream()
+        return ProfileFiles.selectForMerge(byName.keySet(), instance).stream()
                 .filter(name -> !Format.isFixed(name))
                 .map(byName::get)
                 .toList();

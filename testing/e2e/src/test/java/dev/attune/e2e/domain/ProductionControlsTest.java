@@ -281,6 +281,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
         assertThat(ok("change list p13")).contains("(conflict)");
         assertThat(ok("change close p13 " + id)).contains(" is closed");
         assertThat(ok("change list p13") + ok("change show p13 " + id)).doesNotContain("rejected");
+        assertThat(exits(1, "change release p13 " + id)).contains("A change that is closed");
     }
 
     @Test

@@ -184,7 +184,7 @@ public final class CanaryCommands {
             context.answer(
                     done.json(),
                     () -> (source == null
-                                    ? "rule " + rule + " applies to other instances now"
+                                    ? "rule " + rule + " has a new selection of instances"
                                     : "rule " + rule + " gives its instances release "
                                             + done.body().info().release())
                             + describeDelivery(client));

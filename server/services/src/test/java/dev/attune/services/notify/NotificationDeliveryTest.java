@@ -1,5 +1,6 @@
 package dev.attune.services.notify;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -49,6 +50,9 @@ import dev.attune.services.secrets.SecretKeys;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.store.Command;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -217,6 +221,41 @@ final class NotificationDeliveryTest {
         runUntil(1, () -> messages(other).equals(List.of("one", "two")));
 
         assertThat(messages(receiver)).containsExactly("one");
+    }
+
+    @Test
+    void workingReceiver_acceptsEveryFirstAttempt() {
+        int count = 3_000;
+
+        assertThat(IntStream.range(0, count)
+                        .parallel()
+                        .mapToObj(_ -> service.sendTest(ADMIN, "prod", "hook").error())
+                        .filter(error -> !error.isEmpty()))
+                .isEmpty();
+        assertThat(receiver.requests()).hasSize(count);
+    }
+
+    @Test
+    void responseThatNeverEnds_losesItsConnection() throws Exception {
+        try (ServerSocket endless = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            String origin = "http://127.0.0.1:" + endless.getLocalPort();
+            service.allow(ADMIN, List.of(origin));
+            service.saveChannel(ADMIN, "prod", "endless", new ChannelRequest("webhook", origin, null, null, null));
+            var sent = CompletableFuture.supplyAsync(() -> service.sendTest(ADMIN, "prod", "endless"));
+
+            endless.setSoTimeout(60_000);
+            try (Socket connection = endless.accept()) {
+                connection.setSoTimeout(60_000);
+                assertThat(connection.getInputStream().read()).isEqualTo('P');
+                connection.getOutputStream().write("HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n".getBytes(US_ASCII));
+
+                // Returns only when the sender closes the connection.
+                assertThat(connection.getInputStream().readAllBytes())
+                        .asString(US_ASCII)
+                        .startsWith("OST /");
+            }
+            assertThat(sent.join().state()).isEqualTo("delivered");
+        }
     }
 
     @Test

@@ -45,6 +45,8 @@ public final class NotificationSender {
     public static final int TIMEOUT_SECONDS = 10;
 
     private static final int BODY_BYTES_MAX = 4096;
+    // The time for the rest of a response, after the part that decides the attempt.
+    private static final long END_MILLIS = 1_000;
     private static final long RETRY_AFTER_SECONDS_MAX = 3600;
 
     private final Secrets secrets;
@@ -123,8 +125,14 @@ public final class NotificationSender {
         exchange.whenComplete((response, failure) -> {
             if (failure != null) result.completeExceptionally(failure);
         });
-        // Closes the connection of a response that does not end.
-        result.whenCompleteAsync((done, failure) -> exchange.cancel(true), threads);
+        result.whenComplete((_, _) -> closeUnlessItEnds(exchange));
+    }
+
+    /** Cancelling at once could close a connection that is back in the pool, and fail the next delivery after its receiver has got it. */
+    private void closeUnlessItEnds(CompletableFuture<?> exchange) {
+        exchange.copy()
+                .orTimeout(END_MILLIS, TimeUnit.MILLISECONDS)
+                .whenCompleteAsync((_, _) -> exchange.cancel(true), threads);
     }
 
     /** Returns no address for a name that only the proxy can resolve. */

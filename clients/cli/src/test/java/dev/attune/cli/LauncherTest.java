@@ -9,6 +9,7 @@ import dev.attune.harness.process.ProcessResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -81,10 +82,12 @@ final class LauncherTest {
         return result.text();
     }
 
+    /** Replaces the file atomically, because a training in the background cannot run a script that is being written. */
     private static void writeScript(Path file, String body) throws IOException {
         Files.createDirectories(file.getParent());
-        Files.writeString(file, "#!/bin/sh\n" + body + "\n");
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+        Path next = Files.writeString(Path.of(file + ".next"), "#!/bin/sh\n" + body + "\n");
+        Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rwx------"));
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     private String pathWithJdk() {
@@ -126,7 +129,8 @@ final class LauncherTest {
                     .contains("AttuneCli list")
                     .doesNotContain("AOTCache");
         Path cache = listCaches().getFirst();
-        Files.writeString(gate, "");
+        // Opening a pipe waits for its reader, and only a process can be given a timeout for that.
+        ProcessLauncher.of("tee", gate.toString()).runOrFail();
         await().atMost(Duration.ofMinutes(1)).until(() -> Files.notExists(Path.of(cache + ".training")));
 
         assertThat(list()).contains("-XX:AOTCache=" + cache);

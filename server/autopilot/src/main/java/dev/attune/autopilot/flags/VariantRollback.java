@@ -12,6 +12,7 @@ import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.flags.FlagFinding;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.DeliveryRequest;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.rollouts.RolloutService;
@@ -62,7 +63,11 @@ public final class VariantRollback {
                         CALLER.name(), done.describe(), audit.millis(), ReleaseMetadata.ANY_BASE)
                 .asRollback();
         Operation record = audit.record(CALLER.name(), "file.rollback", edit.auditTarget(), metadata.message());
-        pipeline.prepareDelivery(file.view(), Batch.ofOne(edit, metadata, Clearance.FULL), WriteStrategy.IMMEDIATE, "")
+        pipeline.decide(
+                        file.view(),
+                        Batch.ofOne(edit, metadata, Clearance.FULL),
+                        DeliveryRequest.direct(WriteStrategy.IMMEDIATE, ""))
+                .prepare()
                 .commit(file.view(), List.of(), List.of(record, done.store()));
     }
 }

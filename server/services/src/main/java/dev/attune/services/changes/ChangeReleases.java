@@ -33,6 +33,7 @@ import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.DeliveryRequest;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.DryRuns;
@@ -296,8 +297,9 @@ final class ChangeReleases {
         held.requireReleasable(clock.millis());
         List<Bytes> texts = stored.texts(held.environment(), held.change());
         Batch batch = toBatch(held, texts, who);
-        PreparedWrite prepared =
-                pipeline.prepareDelivery(view, batch, null, held.change().id());
+        PreparedWrite prepared = pipeline.decide(
+                        view, batch, DeliveryRequest.direct(null, held.change().id()))
+                .prepare();
         if (batch.clearance() == Clearance.FULL && prepared.plan().findPolicy().isPresent()) return Optional.empty();
         Change next = ChangeFlow.released(held.change(), toResults(prepared.writes()));
         List<Operation> writes = new ArrayList<>();

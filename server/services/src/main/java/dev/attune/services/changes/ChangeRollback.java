@@ -16,6 +16,7 @@ import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.DeliveryRequest;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
@@ -77,7 +78,8 @@ public final class ChangeRollback {
         String environment = items.get(0).file().environment();
         String who = batch.metadata().author();
         String why = batch.metadata().message();
-        PreparedWrite prepared = pipeline.prepareDelivery(view, batch, strategy, undoId);
+        PreparedWrite prepared = pipeline.decide(view, batch, DeliveryRequest.direct(strategy, undoId))
+                .prepare();
         List<ChangeEdit> edits = IntStream.range(0, items.size())
                 .mapToObj(i ->
                         toEdit(items.get(i), prepared.writes().moves().get(i).before()))

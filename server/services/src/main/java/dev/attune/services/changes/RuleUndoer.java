@@ -8,6 +8,7 @@ import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.DeliveryRequest;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PreparedWrite;
@@ -35,7 +36,8 @@ record RuleUndoer(WritePipeline pipeline, Audit audit) {
             StoreView view, UndoTarget target, ReleaseMetadata metadata, @Nullable WriteStrategy strategy) {
         Batch batch = plan(view, target, metadata);
         FileEdit.OfCanary edit = (FileEdit.OfCanary) batch.edits().get(0);
-        PreparedWrite write = pipeline.prepareDelivery(view, batch, strategy, "");
+        PreparedWrite write = pipeline.decide(view, batch, DeliveryRequest.direct(strategy, ""))
+                .prepare();
         var undone = new RollbackRecord.Rule(edit.file(), Objects.requireNonNull(target.revision()));
         List<Operation> records = List.of(
                 new RollbackRecord(

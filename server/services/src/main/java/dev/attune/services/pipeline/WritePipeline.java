@@ -1,19 +1,11 @@
 package dev.attune.services.pipeline;
 
-import dev.attune.config.release.FilePlan;
-import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.WriteStrategy;
-import dev.attune.model.config.Coordinate;
-import dev.attune.model.config.Release;
-import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.files.DeclaredValues;
-import dev.attune.services.files.FileSnapshot;
-import dev.attune.services.files.TunedKey;
-import dev.attune.services.imports.ReferenceBinder;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
@@ -22,12 +14,8 @@ import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyFiles;
 import dev.attune.services.rules.RuleChecker;
 import dev.attune.services.secrets.Secrets;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *       schemas. {@link VersionMerger} copies the changed keys into the versions of rollouts and canary rules.
  *   <li><b>Gate.</b> {@link ReleaseGate} checks freezes, approvals and rollout policies. Only its result can be turned into writes, so the
  *       compiler enforces the order.
- *   <li><b>Delivery.</b> The writes are committed in one transaction: by {@link #write} with an audit record, or by a change, a rollout or a
+ *   <li><b>Delivery.</b> The writes are committed in one transaction: by {@link FileWriter} with an audit record, or by a change, a rollout or a
  *       tuning policy with its own records. {@link InstanceDelivery} asks the instances before that, and waits for their reports after it.
  * </ol>
  *
@@ -55,7 +43,7 @@ public final class WritePipeline {
     final BatchAdmitter admitter;
     final InstanceDelivery delivery;
     private final Transactions transactions;
-    private final Audit audit;
+    final Audit audit;
 
     public WritePipeline(
             KeyspaceClient store,
@@ -71,142 +59,8 @@ public final class WritePipeline {
         this.audit = audit;
     }
 
-    /**
-     * Applies one edit for all instances. The call is idempotent: a content that is already current makes no release.
-     *
-     * @param attached further writes, which are skipped if the file does not change. They share its transaction
-     * @param strategy null for the default of the environment
-     */
-    public PublishResult write(
-            FileEdit edit, ReleaseMetadata metadata, List<Operation> attached, @Nullable WriteStrategy strategy) {
-        return transactions.runOptimistically(
-                view -> commit(view, planOne(view, List.of(edit), metadata, attached, strategy)));
-    }
-
-    /** Works like {@link #write}, but each attempt first passes the file to a check, which throws to refuse the edit. */
-    public PublishResult writeIf(
-            Consumer<FileSnapshot> check, FileEdit edit, ReleaseMetadata metadata, @Nullable WriteStrategy strategy) {
-        return transactions.runOptimistically(view -> {
-            check.accept(admitter.read(view, edit.file()));
-            return commit(view, planOne(view, List.of(edit), metadata, List.of(), strategy));
-        });
-    }
-
-    /**
-     * Edits keys in a default file and in all its overlays, in one write. The result is that of the default file.
-     *
-     * @param authorize fails if the caller may not write a file
-     */
-    public PublishResult writeWithOverlays(
-            FileEdit.EditKeys edit,
-            ReleaseMetadata metadata,
-            @Nullable WriteStrategy strategy,
-            Consumer<Coordinate> authorize) {
-        return transactions.run(view -> {
-            List<FileEdit> edits = new Overlays().expand(admitter.read(view, edit.file()), edit);
-            edits.forEach(each -> authorize.accept(each.file()));
-            return commit(view, planOne(view, edits, metadata, List.of(), strategy));
-        });
-    }
-
-    private PublishResult commit(StoreView view, SingleWrite write) {
-        PublishResult result = write.toCommit().runIn(view);
-        admitter.checks.runAfterCommit(write.prepared, result.revision());
-        return result;
-    }
-
-    /** Plans a {@link #write} for a caller that has no thread to wait in; see {@link Transactions#begin}. */
-    public Transactions.PendingCommit<PublishResult> beginWrite(
-            FileEdit edit, ReleaseMetadata metadata, List<Operation> attached, @Nullable WriteStrategy strategy) {
-        return transactions.begin(view -> {
-            SingleWrite write = planOne(view, List.of(edit), metadata, attached, strategy);
-            // Only a plain commit needs no thread.
-            return admitter.checks.mayWarnAfterCommit(write.prepared) ? same -> commit(same, write) : write.toCommit();
-        });
-    }
-
-    /** The write of one edit, and the records that share its transaction. */
-    private record SingleWrite(
-            PreparedWrite prepared, List<Operation> records, Function<DeliveryStatus, PublishResult> result) {
-        Transactions.Commit<PublishResult> toCommit() {
-            if (prepared.committer() != null) return view -> result.apply(prepared.commit(view, List.of(), records));
-            PlannedWrites all = prepared.complete(List.of(), records);
-            return new Transactions.PlainCommit<>(
-                    all.conditions(),
-                    all.operations(),
-                    revision -> result.apply(prepared.statusWithoutVote().at(revision)));
-        }
-    }
-
-    private SingleWrite planOne(
-            StoreView view,
-            List<FileEdit> edits,
-            ReleaseMetadata metadata,
-            List<Operation> attached,
-            @Nullable WriteStrategy strategy) {
-        Batch batch =
-                new Batch(edits, metadata, strategy == null ? Clearance.NONE : Clearance.ROLLOUT, edits.size() == 1);
-        PreparedWrite prepared = prepareDelivery(view, batch, strategy, "");
-        List<PlannedWrites.Move> moves = prepared.writes().moves();
-        List<Operation> records = new ArrayList<>();
-        for (int i = 0; i < edits.size(); i++) {
-            FileEdit edit = edits.get(i);
-            if (!(moves.get(i).plan() instanceof FilePlan.Unchanged)
-                    || prepared.plan()
-                            .unwrap()
-                            .files()
-                            .get(i)
-                            .resolved()
-                            .findStoppedRelease()
-                            .isPresent())
-                records.add(audit.record(
-                        metadata.author(),
-                        edit.auditAction(),
-                        edit.auditTarget(),
-                        edit.auditDetail(metadata.message())));
-        }
-        if (records.isEmpty()) {
-            view.requireCurrent();
-        } else {
-            if (strategy != null)
-                prepared.plan()
-                        .describePolicy()
-                        .ifPresent(policy -> records.add(audit.record(
-                                metadata.author(),
-                                "policy.override",
-                                edits.get(0).auditTarget(),
-                                "strategy " + strategy.word() + " overrides " + policy)));
-            records.addAll(attached);
-        }
-        return new SingleWrite(
-                prepared, records, describe(prepared.plan(), moves.get(0).plan()));
-    }
-
-    /** Reads what the result needs before the commit, after which the attempt must not be repeated. */
-    private static Function<DeliveryStatus, PublishResult> describe(ReleaseGate.AdmittedPlan plan, FilePlan move) {
-        Plan.PlannedEdit file = plan.unwrap().files().get(0);
-        List<TunedKey> tuned = file.resolved().tuning().kept();
-        if (move instanceof FilePlan.Publish made) {
-            Set<String> unresolved = ReferenceBinder.findUnresolved(file.snapshot(), made.open());
-            // Instances that accept a placeholder have resolved it.
-            return status -> new PublishResult(
-                    made.at(status.revision()),
-                    true,
-                    status.revision(),
-                    Objects.requireNonNullElse(status.votes(), 0) > 0 ? Set.of() : unresolved,
-                    tuned,
-                    status);
-        }
-        if (!(move instanceof FilePlan.Unchanged same))
-            return status -> new PublishResult(null, false, status.revision(), Set.of(), tuned, status);
-        Release current = file.snapshot().readRelease(same.release()).release();
-        return status -> new PublishResult(
-                current,
-                false,
-                status.revision(),
-                Set.of(),
-                tuned,
-                plan.files().size() > 1 ? status : DeliveryStatus.NONE.at(status.revision()));
+    public DecidedWrite decide(StoreView view, Batch batch, DeliveryRequest request) {
+        return new DecidedWrite(prepareDelivery(view, batch, request.strategy(), request.change()));
     }
 
     /**
@@ -215,7 +69,8 @@ public final class WritePipeline {
      * @param strategy null for the default of the environment
      * @param change the id of the change whose edits these are; empty for none
      */
-    public PreparedWrite prepareDelivery(StoreView view, Batch batch, @Nullable WriteStrategy strategy, String change) {
+    private PreparedWrite prepareDelivery(
+            StoreView view, Batch batch, @Nullable WriteStrategy strategy, String change) {
         // Where immediate is only the default strategy, a write ends no rollout that somebody has started.
         VersionMerger.Mode mode =
                 strategy == WriteStrategy.IMMEDIATE ? VersionMerger.Mode.URGENT : VersionMerger.Mode.ORDINARY;

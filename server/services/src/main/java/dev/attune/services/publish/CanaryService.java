@@ -10,6 +10,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.services.keyspace.EditedValue;
 import dev.attune.services.pipeline.DeliveryStatus;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.FileWriter;
 import dev.attune.services.pipeline.PublishResult;
 import dev.attune.services.pipeline.WritePipeline;
 import java.time.Clock;
@@ -18,10 +19,12 @@ import java.util.List;
 /** Edits the canary rules of a file for a caller. It fails like {@link PublishService}. Thread-safe; blocks. */
 public final class CanaryService {
     private final WritePipeline pipeline;
+    private final FileWriter writer;
     private final Clock clock;
 
-    public CanaryService(WritePipeline pipeline, Clock clock) {
+    public CanaryService(WritePipeline pipeline, FileWriter writer, Clock clock) {
         this.pipeline = pipeline;
+        this.writer = writer;
         this.clock = clock;
     }
 
@@ -63,7 +66,7 @@ public final class CanaryService {
     private PublishResult write(Principal caller, FileEdit edit, WriteOptions options) {
         boolean mayReadSecrets =
                 edit instanceof FileEdit.PutCanary && caller.rights().allows(Verb.READ_SECRET, edit.file());
-        return pipeline.writeIf(
+        return writer.writeIf(
                 file -> Preconditions.requireIfNamed(
                         file.pointer().map(CanaryService::tagOf).orElse("")),
                 edit,

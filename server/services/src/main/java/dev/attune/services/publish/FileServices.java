@@ -6,6 +6,7 @@ import dev.attune.services.files.DeclaredValues;
 import dev.attune.services.files.FileService;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.pipeline.FileWriter;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.policies.InstanceReader;
@@ -45,10 +46,11 @@ public record FileServices(
                 instances,
                 rollouts);
         FileService reader = new FileService(store, secrets, declared, audit, pipeline.rolloutIndex());
+        FileWriter writer = new FileWriter(pipeline);
         return new FileServices(
                 reader,
-                new PublishService(store, pipeline, reader, secrets, clock),
-                new CanaryService(pipeline, clock),
+                new PublishService(store, pipeline, writer, reader, secrets, clock),
+                new CanaryService(pipeline, writer, clock),
                 pipeline,
                 declared,
                 policyCache);

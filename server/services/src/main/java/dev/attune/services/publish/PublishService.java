@@ -26,6 +26,7 @@ import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.DryRuns;
 import dev.attune.services.pipeline.EditResolver;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.FileWriter;
 import dev.attune.services.pipeline.MissedVersion;
 import dev.attune.services.pipeline.PublishResult;
 import dev.attune.services.pipeline.WritePipeline;
@@ -47,6 +48,7 @@ import org.jspecify.annotations.Nullable;
 public final class PublishService {
     private final KeyspaceClient store;
     private final WritePipeline pipeline;
+    private final FileWriter writer;
     private final DryRuns dryRuns;
     private final BatchQueries queries;
     private final FileService files;
@@ -54,9 +56,15 @@ public final class PublishService {
     private final Clock clock;
 
     public PublishService(
-            KeyspaceClient store, WritePipeline pipeline, FileService files, Secrets secrets, Clock clock) {
+            KeyspaceClient store,
+            WritePipeline pipeline,
+            FileWriter writer,
+            FileService files,
+            Secrets secrets,
+            Clock clock) {
         this.store = store;
         this.pipeline = pipeline;
+        this.writer = writer;
         this.dryRuns = new DryRuns(pipeline);
         this.queries = new BatchQueries(pipeline);
         this.files = files;
@@ -67,7 +75,7 @@ public final class PublishService {
     /** Releases a whole content. */
     public PublishResult publish(Principal caller, Coordinate file, Bytes content, WriteOptions options) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
-        return pipeline.write(
+        return writer.write(
                 toEdit(file, content, options),
                 toMetadata(caller, file, options),
                 options.attached(),
@@ -78,7 +86,7 @@ public final class PublishService {
     public Transactions.PendingCommit<PublishResult> beginPublish(
             Principal caller, Coordinate file, Bytes content, WriteOptions options) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
-        return pipeline.beginWrite(
+        return writer.beginWrite(
                 toEdit(file, content, options),
                 toMetadata(caller, file, options),
                 options.attached(),
@@ -110,7 +118,7 @@ public final class PublishService {
     PublishResult editKeysInAllOverlays(Principal caller, Coordinate file, List<KeyEdit> keys, WriteOptions options) {
         caller.require(file, Verb.EDIT, Verb.RELEASE);
         ReleaseMetadata metadata = options.toMetadata(caller, file, clock);
-        return pipeline.writeWithOverlays(
+        return writer.writeWithOverlays(
                 new FileEdit.EditKeys(file, options.baseRelease(), keys), metadata, options.strategy(), each -> {
                     caller.require(each, Verb.EDIT, Verb.RELEASE);
                     if (metadata.has(Exemption.EMERGENCY)) caller.require(each, Verb.EMERGENCY);
@@ -140,7 +148,7 @@ public final class PublishService {
     }
 
     private PublishResult write(Principal caller, FileEdit edit, WriteOptions options) {
-        return pipeline.write(
+        return writer.write(
                 edit, options.toMetadata(caller, edit.file(), clock), options.attached(), options.strategy());
     }
 

@@ -33,6 +33,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreKeyspace;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.FileWriter;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.publish.PublishService;
 import dev.attune.services.publish.WriteOptions;
@@ -199,7 +200,7 @@ final class CrashDetectorTest {
     void laterWrite_staysASuspect_whenOnlyAnEarlierOneIsUndone() {
         long later = files.set(ADMIN, SHARED, "threads", "9999", WHY).revision();
         pass(5);
-        services.pipeline()
+        new FileWriter(services.pipeline())
                 .write(
                         new FileEdit.RollBack(SHARED, 3, 1, new RollbackIntent.Undo(2, false)),
                         new ReleaseMetadata("ada", "", clock.millis(), 3, 0, ReleaseKind.ROLLBACK),

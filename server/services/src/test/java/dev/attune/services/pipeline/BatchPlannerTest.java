@@ -18,7 +18,7 @@ final class BatchPlannerTest {
         try (StoreKeyspace keyspace = new StoreKeyspace()) {
             FileServices writes = FileServices.create(keyspace, Clock.systemUTC());
             ReleaseMetadata metadata = new ReleaseMetadata("ada", "", 0, ReleaseMetadata.ANY_BASE);
-            writes.pipeline()
+            new FileWriter(writes.pipeline())
                     .write(
                             new FileEdit.Put(
                                     locate("base"),

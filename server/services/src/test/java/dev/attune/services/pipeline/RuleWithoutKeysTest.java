@@ -40,7 +40,7 @@ final class RuleWithoutKeysTest {
     void laterWrite_reachesTheRule_whichKeepsTheValueThatItHad() {
         files.publisher().publish(ADA, FILE, Bytes.utf8("banner=off\nsize=2\nlog=info\n"), WriteOptions.because(""));
         Audience audience = new Audience(Set.of(), List.of(), Map.of(), 1_000);
-        files.pipeline()
+        new FileWriter(files.pipeline())
                 .write(
                         new FileEdit.PutCanary(
                                 FILE,

@@ -21,6 +21,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreKeyspace;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.FileWriter;
 import dev.attune.services.problems.CurrentReleaseScan;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.publish.WriteOptions;
@@ -100,7 +101,7 @@ final class KeptSpellingTest {
         Coordinate east = new Coordinate("prod", "orders", "east", "app.yaml");
         put(east, OLD + "own: on\n");
         GrayDraft rule = new GrayDraft("trial", new Audience(Set.of(), List.of(), Map.of(), 1_000), -1, "salt");
-        files.pipeline()
+        new FileWriter(files.pipeline())
                 .write(
                         new FileEdit.PutCanary(
                                 FILE, ReleaseMetadata.ANY_BASE, rule, Bytes.utf8(OLD + "own: on\n"), null, null),

@@ -25,7 +25,9 @@ import dev.attune.services.keyspace.StoreKeyspace;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.DeliveryRequest;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.FileWriter;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.publish.FileServices;
 import java.lang.management.ManagementFactory;
@@ -95,15 +97,20 @@ final class HistoryServiceTest {
         Coordinate other = new Coordinate("prod", "billing", "default", FILE.file());
         put("v=1", byPerson());
         for (String content : List.of("v=a", "v=b"))
-            pipeline.write(
-                    new FileEdit.Put(other, ReleaseMetadata.ANY_BASE, Bytes.utf8(content)),
-                    byPerson(),
-                    List.of(),
-                    null);
+            new FileWriter(pipeline)
+                    .write(
+                            new FileEdit.Put(other, ReleaseMetadata.ANY_BASE, Bytes.utf8(content)),
+                            byPerson(),
+                            List.of(),
+                            null);
         put("v=2", byPerson());
         put("v=3", byPerson());
-        pipeline.write(
-                new FileEdit.Put(other, ReleaseMetadata.ANY_BASE, Bytes.utf8("v=c")), byPerson(), List.of(), null);
+        new FileWriter(pipeline)
+                .write(
+                        new FileEdit.Put(other, ReleaseMetadata.ANY_BASE, Bytes.utf8("v=c")),
+                        byPerson(),
+                        List.of(),
+                        null);
 
         assertThat(listValues("v", 0)).containsExactly("b>c", "2>3", "1>2", "a>b", "null>a", "null>1");
     }
@@ -117,11 +124,12 @@ final class HistoryServiceTest {
             for (int i = 0; i < 2_000 + release; i++)
                 content.append(i % 50 == 0 ? "  group" + i / 50 + ":\n" : "")
                         .append("    key" + i + (i < release ? ": new\n" : ": old\n"));
-            pipeline.write(
-                    new FileEdit.Put(large, ReleaseMetadata.ANY_BASE, Bytes.utf8(content.toString())),
-                    byPerson(),
-                    List.of(),
-                    null);
+            new FileWriter(pipeline)
+                    .write(
+                            new FileEdit.Put(large, ReleaseMetadata.ANY_BASE, Bytes.utf8(content.toString())),
+                            byPerson(),
+                            List.of(),
+                            null);
             put("v=" + release, byPerson());
         }
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -169,7 +177,9 @@ final class HistoryServiceTest {
                 edits.stream().collect(Collectors.toMap(FileEdit::file, each -> 1L)),
                 "change c1: all");
         new Transactions(store)
-                .run(view -> pipeline.prepareDelivery(view, new Batch(edits, byPerson(), Clearance.FULL), null, "c1")
+                .run(view -> pipeline.decide(
+                                view, new Batch(edits, byPerson(), Clearance.FULL), DeliveryRequest.direct(null, "c1"))
+                        .prepare()
                         .commit(view, List.of(), records));
         trail.seal();
 
@@ -266,8 +276,12 @@ final class HistoryServiceTest {
     }
 
     private void put(String content, ReleaseMetadata metadata) {
-        pipeline.write(
-                new FileEdit.Put(FILE, ReleaseMetadata.ANY_BASE, Bytes.utf8(content)), metadata, List.of(), null);
+        new FileWriter(pipeline)
+                .write(
+                        new FileEdit.Put(FILE, ReleaseMetadata.ANY_BASE, Bytes.utf8(content)),
+                        metadata,
+                        List.of(),
+                        null);
     }
 
     private void run(List<Operation> writes) {

@@ -11,6 +11,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.TuningRecord;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.pipeline.FileWriter;
 import dev.attune.services.publish.FileServices;
 import java.net.http.HttpHeaders;
 import java.time.Clock;
@@ -139,8 +140,7 @@ final class WriteWarningsTest extends VotingFixture {
     private void tune() {
         putPolicy();
         KeyspaceClient store = new KeyspaceClient(node.keyspace());
-        FileServices.create(node.keyspace(), Clock.systemUTC())
-                .pipeline()
+        new FileWriter(FileServices.create(node.keyspace(), Clock.systemUTC()).pipeline())
                 .write(
                         new FileEdit.EditKeys(locate(), ReleaseMetadata.ANY_BASE, List.of(KeyEdit.set("size", "50"))),
                         new ReleaseMetadata("pool", "", System.currentTimeMillis(), ReleaseMetadata.ANY_BASE)

@@ -1,0 +1,4 @@
+package dev.attune.services.pipeline;
+
+/** A write whose course is chosen. */
+public record DecidedWrite(PreparedWrite prepare) {}

@@ -290,11 +290,8 @@ final class ServerSession implements ClientFrame.Handler {
         RequestWarnings warnings = new RequestWarnings();
         startFileCall(
                 frame.id(),
-                () -> onWorker(() -> warnings.collect(() -> {
-                            publisher.checkRollback(principal, frame.file(), frame.release(), true);
-                            return awaitOutcome(
-                                    frame.id(), publisher.rollback(principal, frame.file(), frame.release(), options));
-                        }))
+                () -> onWorker(() -> warnings.collect(() -> awaitOutcome(
+                                frame.id(), publisher.rollback(principal, frame.file(), frame.release(), options))))
                         .thenCompose(done -> released(frame.id(), frame.file(), done, warnings)));
     }
 

@@ -136,7 +136,8 @@ public final class ReferenceBinder {
         return found;
     }
 
-    static Layer layer(Coordinate place, StoredRelease release) {
+    /** Returns what other files get from a stored release. */
+    public static Layer layer(Coordinate place, StoredRelease release) {
         Map<String, String> keys = release.keys(place.file(), NodeLimits.parsing());
         return Layer.of(
                 place,

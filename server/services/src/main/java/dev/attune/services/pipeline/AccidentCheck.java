@@ -39,8 +39,10 @@ final class AccidentCheck {
         List<Plan.PlannedEdit> meant = new ArrayList<>();
         Map<Coordinate, AttuneException> failures = new LinkedHashMap<>(plan.failures());
         ProfileRoleCheck roles = new ProfileRoleCheck(batch);
+        DependencyLossCheck dependencies = new DependencyLossCheck(plan);
         for (Plan.PlannedEdit each : plan.files()) {
             try {
+                dependencies.run(each.resolved());
                 check(each.resolved(), batch, roles);
                 meant.add(each);
             } catch (AttuneException e) {

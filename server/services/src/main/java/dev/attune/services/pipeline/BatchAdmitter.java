@@ -1,6 +1,8 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.http.Accidents;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.ReleaseKind;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.checks.ContentChecker;
 import dev.attune.services.files.DeclaredValues;
@@ -76,8 +78,12 @@ final class BatchAdmitter {
                 plan(view, batch, Set.of(), VersionMerger.Mode.ORDINARY, true).requireValid());
     }
 
+    /** An undo has no permissions, because the server chooses its edits. Only one that somebody requests can be an accident. */
     private static boolean isFromAuthor(Batch batch) {
-        return batch.metadata().permissions() != null;
+        return batch.metadata().permissions() != null
+                || (batch.metadata().kind() == ReleaseKind.ROLLBACK
+                        && batch.edits().stream().noneMatch(FileEdit.PutEncrypted.class::isInstance)
+                        && Accidents.findCaller().isPresent());
     }
 
     /** Admits the valid edits of an ordinary write. The plan has the reasons of the others. */

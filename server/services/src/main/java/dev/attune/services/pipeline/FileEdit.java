@@ -124,8 +124,17 @@ public sealed interface FileEdit {
     /** Encrypts the secrets of the current content again, with the node's first key; with {@code credentials}, its plaintext credentials instead. */
     record Reencrypt(Coordinate file, boolean credentials) implements FileEdit {}
 
-    /** Makes a new release from an earlier one; see {@link dev.attune.services.undo}. */
-    record RollBack(Coordinate file, long base, long release, RollbackIntent intent) implements FileEdit {
+    /**
+     * Makes a new release from an earlier one; see {@link dev.attune.services.undo}.
+     *
+     * @param force also if a file that it imports was deleted
+     */
+    record RollBack(Coordinate file, long base, long release, RollbackIntent intent, boolean force)
+            implements FileEdit {
+        public RollBack(Coordinate file, long base, long release, RollbackIntent intent) {
+            this(file, base, release, intent, false);
+        }
+
         public RollBack(Coordinate file, long base, long release) {
             this(file, base, release, new RollbackIntent.ToRelease());
         }
@@ -146,7 +155,7 @@ public sealed interface FileEdit {
         }
     }
 
-    /** Deletes the file and keeps its releases. Without {@code force}, no other file may import it. */
+    /** Deletes the file and keeps its releases. Without {@code force}, no other file may import it or have it as its schema. */
     record Delete(Coordinate file, long base, boolean force) implements FileEdit {
         @Override
         public String auditAction() {

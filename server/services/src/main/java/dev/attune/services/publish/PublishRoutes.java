@@ -180,8 +180,7 @@ public final class PublishRoutes implements Routes {
         long to = readTarget(request);
         Coordinate file = FileRequests.coordinate(request);
         WriteOptions options = WriteRequests.readWithStrategy(request, files);
-        publisher.checkRollback(request.principal(), file, to, FileRequests.force(request));
-        PublishResult done = publisher.rollback(request.principal(), file, to, options);
+        PublishResult done = publisher.rollback(request.principal(), file, to, FileRequests.force(request), options);
         publisher.checkContent(request.principal(), file, done);
         return published(done);
     }
@@ -189,7 +188,6 @@ public final class PublishRoutes implements Routes {
     private Reply delete(Request request) {
         Coordinate file = FileRequests.coordinate(request);
         boolean force = FileRequests.force(request);
-        publisher.checkDeletion(request.principal(), file, force);
         PublishResult done =
                 publisher.delete(request.principal(), file, force, WriteRequests.readWithStrategy(request, files));
         return done.delivery()

@@ -14,7 +14,6 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Release;
 import dev.attune.services.files.FileListing;
 import dev.attune.services.files.FileService;
-import dev.attune.services.imports.DependencyCheck;
 import dev.attune.services.imports.StaleReferences;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -31,6 +30,7 @@ import dev.attune.services.pipeline.MissedVersion;
 import dev.attune.services.pipeline.PublishResult;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.secrets.Secrets;
+import dev.attune.services.undo.RollbackIntent;
 import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,8 +133,16 @@ public final class PublishService {
 
     /** Makes a new release with the content of an earlier one. Fails with {@code NOT_FOUND} if there is no such release. */
     public PublishResult rollback(Principal caller, Coordinate file, long number, WriteOptions options) {
+        return rollback(caller, file, number, false, options);
+    }
+
+    /** @param force also if a file that the release imports was deleted */
+    PublishResult rollback(Principal caller, Coordinate file, long number, boolean force, WriteOptions options) {
         caller.require(file, Verb.ROLLBACK);
-        return write(caller, new FileEdit.RollBack(file, options.baseRelease(), number), options);
+        return write(
+                caller,
+                new FileEdit.RollBack(file, options.baseRelease(), number, new RollbackIntent.ToRelease(), force),
+                options);
     }
 
     /**
@@ -164,26 +172,14 @@ public final class PublishService {
         return dryRuns.maskNewSecrets(file, content, WriteOptions.because("").toMetadata(caller, file, clock));
     }
 
-    /** Notes the files that a deletion leaves without their schema; see {@link DependencyCheck}. */
-    void checkDeletion(Principal caller, Coordinate file, boolean force) {
-        caller.require(file, Verb.EDIT, Verb.RELEASE);
-        new DependencyCheck(store, file, force).checkDeletion().ifPresent(RequestWarnings::addDeliveryNote);
-    }
-
     /** Returns whether approvals or a freeze apply to a rollback. */
     public FileRollbackPlan planRollback(Principal caller, Coordinate file, long number) {
         caller.require(file, Verb.ROLLBACK);
         Batch batch = Batch.ofOne(
-                new FileEdit.RollBack(file, ReleaseMetadata.ANY_BASE, number),
+                new FileEdit.RollBack(file, ReleaseMetadata.ANY_BASE, number, new RollbackIntent.ToRelease(), true),
                 WriteOptions.because("").toMetadata(caller, file, clock),
                 Clearance.ROLLOUT);
         return new Transactions(store).run(view -> new FileRollbackPlan(queries.findRestriction(view, batch)));
-    }
-
-    /** Notes the imports that an earlier release lacks; see {@link DependencyCheck}. */
-    public void checkRollback(Principal caller, Coordinate file, long number, boolean force) {
-        caller.require(file, Verb.ROLLBACK);
-        new DependencyCheck(store, file, force).checkRollback(number).ifPresent(RequestWarnings::addNote);
     }
 
     /** Returns false if {@link #checkContent} would find nothing. Does not block. */

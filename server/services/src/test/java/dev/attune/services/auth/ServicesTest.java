@@ -362,10 +362,6 @@ final class ServicesTest {
                 "PublishService.planRollback/3",
                 Set.of(Verb.ROLLBACK),
                 by -> files.publisher().planRollback(by, FILE, 1));
-        matrix.row(
-                "PublishService.checkRollback/4",
-                Set.of(Verb.ROLLBACK),
-                ServiceMatrix.run(by -> files.publisher().checkRollback(by, FILE, 1, true)));
         PublishResult published = new PublishResult(stored, true, 1, Set.of(), List.of(), DeliveryStatus.NONE);
         matrix.row(
                 "PublishService.needsContentCheck/2",

@@ -28,6 +28,7 @@ public final class TestServer implements AutoCloseable {
     private static final Duration APPLY_TIMEOUT = Duration.ofSeconds(60);
     private static final long POLL_MILLIS = 20;
     // The error code is the same for a freeze or an unresponsive instance, which say nothing about the value.
+    private static final Pattern ACCIDENT = Pattern.compile(" --accept-warning [a-z-]+$");
     private static final Pattern OBJECTION = Pattern.compile(" (rejected|could not apply) the release");
 
     private final Path directory;
@@ -71,11 +72,21 @@ public final class TestServer implements AutoCloseable {
     /** Publishes a file with this content and returns the release number. Throws if an instance rejects it. */
     public long put(String environment, String application, String file, String text) {
         Coordinate at = new Coordinate(environment, application, Coordinate.DEFAULT_CLUSTER, file);
-        return client.files()
-                .publish(at, Bytes.utf8(text), "test")
-                .join()
-                .release()
-                .number();
+        try {
+            return client.files()
+                    .publish(at, Bytes.utf8(text), "test")
+                    .join()
+                    .release()
+                    .number();
+        } catch (CompletionException e) {
+            if (!ACCIDENT.matcher(String.valueOf(e.getMessage())).find()) throw e;
+        }
+        // A test means what it puts, and only the REST API can say so.
+        try {
+            return node.putAcceptingAccidents(at, Bytes.utf8(text));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**

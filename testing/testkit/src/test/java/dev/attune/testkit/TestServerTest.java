@@ -35,6 +35,14 @@ final class TestServerTest {
     }
 
     @Test
+    void put_acceptsWhatLooksLikeAnAccident(TestServer server) {
+        server.put("test", "odd", "db-dev.yaml", "size: 1");
+
+        assertThat(server.put("test", "odd", "db.yaml", "size: 2")).isEqualTo(1);
+        assertThat(server.put("test", "odd", "db.yaml", "")).isEqualTo(2);
+    }
+
+    @Test
     void setFlag_keepsTheOtherFlags_andReturnsWhenTheyAreApplied(TestServer server) {
         try (Config config = server.client()
                 .optional()

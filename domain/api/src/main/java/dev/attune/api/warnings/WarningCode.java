@@ -9,8 +9,10 @@ public enum WarningCode {
     EMPTY_CONTENT,
     FLAG_IN_USE,
     HIDES_KEYS,
-    SIMILAR_NAME,
     UNKNOWN_ENVIRONMENT,
+
+    // A note, which is left out if this code is accepted
+    SIMILAR_NAME,
 
     // Rollbacks
     RESTART_NEEDED,

@@ -5,6 +5,7 @@ import static dev.attune.model.config.MaskedSecrets.MASK;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.SecretMarks;
@@ -14,6 +15,7 @@ import dev.attune.config.settings.FileSettings;
 import dev.attune.facades.ContentListLimit;
 import dev.attune.facades.ReleaseMessage;
 import dev.attune.facades.TagAttributes;
+import dev.attune.http.Accidents;
 import dev.attune.http.BlockingHandler;
 import dev.attune.http.Json;
 import dev.attune.http.Reply;
@@ -43,6 +45,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -65,6 +68,12 @@ final class ManagementRoutes implements Routes {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
                     "yyyy-MM-dd'T'HH:mm:ss.SSSxx", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
+
+    // In Apollo, the namespace of a cluster starts empty and gets its items one by one, and clients name each namespace
+    // that they read.
+    private static final Set<WarningCode> SETTING = Set.of(WarningCode.HIDES_KEYS);
+    // Deleting the last item empties a draft, which its release saves again.
+    private static final Set<WarningCode> EMPTYING = Set.of(WarningCode.HIDES_KEYS, WarningCode.EMPTY_CONTENT);
 
     private final String environment;
     private final FileService files;
@@ -334,24 +343,28 @@ final class ManagementRoutes implements Routes {
         // A note that is too long must be refused before the draft changes.
         if (!Namespaces.isProperties(file.file())) note.writeTags(FileSettings.NONE, file.cluster());
         FileSettings before = readSettings(request.principal(), file);
-        drafts.edit(request.principal(), file, text -> {
-            require(wanted, file, text, key);
-            return Namespaces.isProperties(file.file())
-                    ? note.writeTo(
-                            file.file(),
-                            SecretMarks.applyKeepingSecret(
-                                            Document.stored(file.file(), text, NodeLimits.parsing()),
-                                            KeyEdit.set(key, value))
-                                    .bytes(),
-                            key)
-                    : SecretMarks.replaceKeepingSecrets(
-                            file.file(),
-                            before.formatOf(file.file()),
-                            text,
-                            before.formatOf(file.file()),
-                            Bytes.utf8(value),
-                            NodeLimits.parsing());
-        });
+        write(
+                request,
+                file,
+                SETTING,
+                () -> drafts.edit(request.principal(), file, text -> {
+                    require(wanted, file, text, key);
+                    return Namespaces.isProperties(file.file())
+                            ? note.writeTo(
+                                    file.file(),
+                                    SecretMarks.applyKeepingSecret(
+                                                    Document.stored(file.file(), text, NodeLimits.parsing()),
+                                                    KeyEdit.set(key, value))
+                                            .bytes(),
+                                    key)
+                            : SecretMarks.replaceKeepingSecrets(
+                                    file.file(),
+                                    before.formatOf(file.file()),
+                                    text,
+                                    before.formatOf(file.file()),
+                                    Bytes.utf8(value),
+                                    NodeLimits.parsing());
+                }));
         ItemNote stored = storeNote(request.principal(), file, note);
         Reply reply = Reply.json(200, stored.toItem(key, value));
         return stored.equals(note)
@@ -374,14 +387,25 @@ final class ManagementRoutes implements Routes {
 
     private Reply remove(Request request, String key) {
         Coordinate file = file(request);
-        drafts.edit(request.principal(), file, text -> {
-            require(Presence.PRESENT, file, text, key);
-            if (!Namespaces.isProperties(file.file())) return Bytes.EMPTY;
-            return ItemNote.NONE.writeTo(
-                    file.file(), KeyEdits.remove(file.file(), text, key, NodeLimits.parsing()), key);
-        });
+        write(
+                request,
+                file,
+                EMPTYING,
+                () -> drafts.edit(request.principal(), file, text -> {
+                    require(Presence.PRESENT, file, text, key);
+                    if (!Namespaces.isProperties(file.file())) return Bytes.EMPTY;
+                    return ItemNote.NONE.writeTo(
+                            file.file(), KeyEdits.remove(file.file(), text, key, NodeLimits.parsing()), key);
+                }));
         storeNote(request.principal(), file, ItemNote.NONE);
         return Reply.empty(200);
+    }
+
+    private static void write(Request request, Coordinate file, Set<WarningCode> accepted, Runnable step) {
+        Accidents.runWithoutOption(request.principal(), "put " + file, accepted, () -> {
+            step.run();
+            return file;
+        });
     }
 
     private Reply release(Request request) {
@@ -395,7 +419,7 @@ final class ManagementRoutes implements Routes {
                         .filter(each -> !each.isBlank())
                         .orElseGet(() -> asked.path("releasedBy").asString("")));
         boolean emergency = asked.path("isEmergencyPublish").asBoolean(false);
-        drafts.release(request.principal(), file, message.format(), emergency);
+        write(request, file, EMPTYING, () -> drafts.release(request.principal(), file, message.format(), emergency));
         FileView view = files.read(request.principal(), file, ReadLevel.LINEARIZABLE);
 
         return Reply.json(200, json(request, file, view, true));

@@ -2,10 +2,12 @@ package dev.attune.facades.nacos;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.attune.access.Principal;
+import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.config.release.GrayRule;
 import dev.attune.facades.ReleaseMessage;
+import dev.attune.http.Accidents;
 import dev.attune.http.Problems;
 import dev.attune.http.memory.Caches;
 import dev.attune.model.AttuneException;
@@ -41,6 +43,9 @@ final class Configs {
 
     /** The canary rule that holds a beta release. */
     static final String BETA = "nacos-beta";
+
+    // Nacos clients name each dataId that they read, so one file cannot hide another.
+    private static final Set<WarningCode> ACCEPTED = Set.of(WarningCode.HIDES_KEYS);
 
     private static final int DETAILS_MAX = 4_096;
 
@@ -168,12 +173,22 @@ final class Configs {
             try {
                 WriteOptions edit = createEdit(caller, file, wanted);
                 if (wanted.betaAddresses().isEmpty())
-                    publisher.publish(caller, file, text, edit).delivery().await(CLIENT_TIMEOUT.toMillis());
-                else canaries.put(caller, file, beta(wanted.betaAddresses()), text, edit.withoutCanary());
+                    write(caller, "put " + file, () -> publisher.publish(caller, file, text, edit))
+                            .delivery()
+                            .await(CLIENT_TIMEOUT.toMillis());
+                else
+                    write(
+                            caller,
+                            "canary set " + file + " " + BETA,
+                            () -> canaries.put(caller, file, beta(wanted.betaAddresses()), text, edit.withoutCanary()));
             } catch (InvalidDocumentException e) {
                 throw addCommand(file, e);
             }
         });
+    }
+
+    private static <T> T write(Principal caller, String command, Supplier<T> write) {
+        return Accidents.runWithoutOption(caller, command, ACCEPTED, write);
     }
 
     /** Nacos has no parameter for the format, so advice to set it must name the command. */
@@ -216,8 +231,10 @@ final class Configs {
     /** Deletes a configuration. Succeeds if it does not exist. */
     void remove(Principal caller, ConfigKey key) {
         Coordinate file = locate(caller, key, ReadLevel.LINEARIZABLE);
-        found(() -> publisher
-                .delete(caller, file, false, WriteOptions.because(""))
+        found(() -> write(
+                        caller,
+                        "file delete " + file,
+                        () -> publisher.delete(caller, file, false, WriteOptions.because("")))
                 .delivery()
                 .await(CLIENT_TIMEOUT.toMillis()));
     }

@@ -150,6 +150,37 @@ final class ApolloHttpTest {
         }
     }
 
+    @Test
+    void blankContent_isRefused_butTheLastItemCanBeDeleted() throws Exception {
+        server.release("tools", "last.yaml", "a: 1\n");
+        server.release("tools", "final.properties", "a=1\n");
+
+        assertThat(manage("PUT", "/last.yaml/items/content", "{\"value\":\"\\n\"}"))
+                .contains("attune put prod/tools/default/last.yaml --accept-warning empty-content");
+        for (String item : List.of("/last.yaml/items/content", "/final/items/a")) {
+            assertThat(manage("DELETE", item, "")).startsWith("200");
+            assertThat(manage("POST", item.replaceFirst("items/.*", "releases"), "{\"releaseTitle\":\"none\"}"))
+                    .startsWith("200");
+        }
+        for (String namespace : List.of("last.yaml", "final"))
+            assertThat(server.call("GET", "/configfiles/raw/tools/default/" + namespace, "")
+                            .strip())
+                    .isEqualTo("200");
+    }
+
+    @Test
+    void cluster_startsWithItsFirstItem() throws Exception {
+        server.release("split", "application.properties", "a=1\nb=2\n");
+        String namespace = "/openapi/v1/envs/PRO/apps/split/clusters/sh/namespaces/application";
+        String[] admin = {"Authorization", "admin"};
+
+        assertThat(server.call("POST", namespace + "/items", "{\"key\":\"a\",\"value\":\"3\"}", admin))
+                .startsWith("200");
+        assertThat(server.call("POST", namespace + "/releases", "{\"releaseTitle\":\"sh\"}", admin))
+                .startsWith("200");
+        assertThat(server.call("GET", "/configs/split/sh/application", "")).contains("{\"a\":\"3\"}");
+    }
+
     private void requireApprovals(int count) {
         server.fileSettings.updateEnvironment(
                 RunningFacade.ADMIN, "prod", old -> new EnvironmentSettings(count, List.of(), 0, 0));

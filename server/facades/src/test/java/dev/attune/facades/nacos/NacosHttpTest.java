@@ -87,6 +87,28 @@ final class NacosHttpTest {
     }
 
     @Test
+    void blankContent_isRefusedWithTheCommandThatAcceptsIt() throws Exception {
+        publish("limits.properties", "a=1");
+
+        assertThat(publish("limits.properties", "\n"))
+                .contains("attune put prod/orders/default/limits.properties --accept-warning empty-content");
+        assertThat(nacos.call("POST", CONFIGS + ONE + "&betaIps=10.0.0.1", "content=%0A", FORM))
+                .contains("attune canary set prod/orders/default/limits.properties nacos-beta --accept-warning");
+        assertThat(nacos.call("GET", CONFIGS + ONE, "")).isEqualTo("200 a=1");
+    }
+
+    @Test
+    void dataIdsWithRelatedNames_areIndependent() throws Exception {
+        for (String dataId : List.of("limits-dev.yaml", "limits.properties", "limits.yaml", "limits.yml"))
+            assertThat(publish(dataId, "a: 1")).isEqualTo("200 true");
+        for (String dataId : List.of("limits.properties", "limits.yaml", "limits.yml"))
+            assertThat(nacos.call("DELETE", CONFIGS + ONE.replace("limits.properties", dataId), ""))
+                    .isEqualTo("200 true");
+        assertThat(nacos.call("POST", CONFIGS + ONE + "&tenant=prdo", "content=a", FORM))
+                .isEqualTo("200 true");
+    }
+
+    @Test
     void clientWithAnotherContent_isAnsweredAtOnce() throws Exception {
         publish("limits.properties", "a=1");
 

@@ -1,6 +1,7 @@
 package dev.attune.server.session;
 
 import dev.attune.access.Principal;
+import dev.attune.http.Accidents;
 import dev.attune.http.RequestWarnings;
 import dev.attune.http.WorkerPool;
 import dev.attune.http.memory.MemoryBudget;
@@ -274,12 +275,15 @@ final class ServerSession implements ClientFrame.Handler {
     private CompletableFuture<PublishResult> startPublishing(ClientFrame.Publish frame, RequestWarnings warnings) {
         PublishService publisher = services.files().publisher();
         WriteOptions options = new WriteOptions(frame.message(), frame.base()).withoutCanary();
+        String command = "put " + frame.file();
         Function<Supplier<PublishResult>, CompletableFuture<PublishResult>> worker =
-                write -> onWorker(() -> warnings.collect(() -> awaitOutcome(frame.id(), write.get())));
+                write -> onWorker(() -> runWrite(command, warnings, () -> awaitOutcome(frame.id(), write.get())));
         if (frameBytes > MemoryPool.SMALL_BYTES)
             return worker.apply(() -> publisher.publish(principal, frame.file(), frame.text(), options));
-        return planner.submit(() -> runAsRequest(() ->
-                        warnings.collect(() -> publisher.beginPublish(principal, frame.file(), frame.text(), options))))
+        return planner.submit(() -> runAsRequest(() -> runWrite(
+                        command,
+                        warnings,
+                        () -> publisher.beginPublish(principal, frame.file(), frame.text(), options))))
                 .thenCompose(planned -> planned.start(worker));
     }
 
@@ -290,9 +294,18 @@ final class ServerSession implements ClientFrame.Handler {
         RequestWarnings warnings = new RequestWarnings();
         startFileCall(
                 frame.id(),
-                () -> onWorker(() -> warnings.collect(() -> awaitOutcome(
-                                frame.id(), publisher.rollback(principal, frame.file(), frame.release(), options))))
+                () -> onWorker(() -> runWrite(
+                                "rollback " + frame.file() + " " + frame.release(),
+                                warnings,
+                                () -> awaitOutcome(
+                                        frame.id(),
+                                        publisher.rollback(principal, frame.file(), frame.release(), options))))
                         .thenCompose(done -> released(frame.id(), frame.file(), done, warnings)));
+    }
+
+    /** @param command the CLI's arguments for the same write */
+    private <T> T runWrite(String command, RequestWarnings warnings, Supplier<T> step) {
+        return Accidents.runWithoutOption(principal, command, Set.of(), () -> warnings.collect(step));
     }
 
     /**

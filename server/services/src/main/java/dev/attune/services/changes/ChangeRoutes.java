@@ -62,6 +62,7 @@ public final class ChangeRoutes implements Routes {
                 .query(
                         "revises",
                         "the change that this one retries; the authors of its commits or promoted values may not approve")
+                .headers(ApiHeader.WARNING)
                 .accepts(ChangeRequest.class)
                 .returns(201, ChangeInfo.class)
                 .summary("Creates a draft that edits one or more files."));

@@ -5,6 +5,7 @@ import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.http.Accidents;
+import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.text.SpellChecker;
@@ -15,14 +16,14 @@ import dev.attune.services.keyspace.Transactions;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Refuses mistyped names of environments. Blocks. */
+/** Finds mistyped names of environments. Blocks. */
 public final class EnvironmentNames {
     // Digits, and a letter on its own as in zone-a, number the members of a series.
     private static final Pattern NUMBERING = Pattern.compile("\\d|(?<![A-Za-z\\d])[A-Za-z](?![A-Za-z\\d])");
 
     private EnvironmentNames() {}
 
-    /** Refuses a new environment whose name is one typing mistake from that of another. */
+    /** Adds a note if the name of a new environment is one typing mistake from that of another. */
     public static void checkCreation(StoreView view, String environment) {
         Principal caller = Accidents.findCaller().orElse(null);
         if (caller == null || Accidents.isAccepted(WarningCode.SIMILAR_NAME)) return;
@@ -35,9 +36,7 @@ public final class EnvironmentNames {
                     .orElse("");
         });
         if (!meant.isEmpty())
-            Accidents.refuse(
-                    WarningCode.SIMILAR_NAME,
-                    "This creates the environment " + environment + ". Did you mean " + meant + "?");
+            RequestWarnings.addNote("This creates the environment " + environment + ". Did you mean " + meant + "?");
     }
 
     private static boolean isMistyped(String name, String other) {

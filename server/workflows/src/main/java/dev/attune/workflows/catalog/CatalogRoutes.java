@@ -79,6 +79,7 @@ public final class CatalogRoutes implements Routes {
                                 application.apply(request),
                                 request.json(CatalogRequest.class)))))
                 .needs(Verb.ADMIN)
+                .headers(ApiHeader.WARNING)
                 .accepts(CatalogRequest.class)
                 .returns(200, CatalogInfo.class)
                 .summary("Creates an " + noun + ", or updates its description."));

@@ -2,6 +2,7 @@ package dev.attune.e2e.domain;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.cli.output.CliJson;
@@ -58,7 +59,6 @@ final class AccidentsTest extends SharedNodeFixture {
                         new Write("prod", "application-dev.yaml", "pool: 7\n", "hides-keys"),
                         new Write("prod", "db.yaml", "pool: 7\n", "hides-keys"),
                         new Write("prod", "application-eu.yaml", "pool: 7\n", ""),
-                        new Write("prdo", "app.yaml", "pool: 7\n", "similar-name"),
                         new Write("prod9", "app.yaml", "pool: 7\n", ""))
                 .flatMap(write -> Stream.of(Door.values())
                         // A promotion merges keys, so it does not copy an empty content.
@@ -234,11 +234,42 @@ final class AccidentsTest extends SharedNodeFixture {
     @ParameterizedTest
     @CsvSource({"sandbox,sandbx,true", "canary,Canary,true", "europe,eur0pe,true", "zone-a,zone-b,false", "qa,qa2,false"
     })
-    void newEnvironment_isRefusedIfItsNameLooksMistyped(String existing, String name, boolean refused) {
+    void newEnvironment_getsAHintIfItsNameLooksMistyped(String existing, String name, boolean hinted) {
         ok("environment create " + existing);
 
-        assertThat(run("environment create " + name).text().contains("--accept-warning similar-name"))
-                .isEqualTo(refused);
+        assertThat(assertPasses("environment create " + name).contains("Did you mean " + existing + "?"))
+                .isEqualTo(hinted);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "put %s/shop/app.yaml -f similar/app.yaml",
+                "release %s --strategy atomic --wait --put shop/app.yaml=similar/app.yaml",
+                "change create %s --put shop/app.yaml=similar/app.yaml",
+                "apply %s/shop similar",
+                "promote %2$s %1$s -y"
+            })
+    void firstFileOfASimilarEnvironment_getsOnlyAHint(String command) throws Exception {
+        int number = 100 + environments.incrementAndGet();
+        String existing = "prod" + number + "-eu";
+        put(existing + "/shop/app.yaml", CONTENT);
+        write("similar/app.yaml", CONTENT);
+
+        assertThat(assertPasses(command.formatted("prod" + number + "-au", existing)))
+                .containsOnlyOnce("Did you mean " + existing + "?");
+        assertThat(assertPasses(
+                        command.formatted("prod" + number + "-ru", existing) + " --accept-warning similar-name"))
+                .doesNotContain("Did you mean");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no-vote", "no-vote,similar-name"})
+    void similarName_failsNoDryRun(String accepted) throws Exception {
+        put("region-eu/shop/app.yaml", CONTENT);
+        write("similar/app.yaml", CONTENT);
+
+        assertPasses("apply region-au/shop similar --dry-run --fail-on-warning --accept-warning " + accepted);
     }
 
     @Test
@@ -248,7 +279,7 @@ final class AccidentsTest extends SharedNodeFixture {
     }
 
     @Test
-    void sdk_cannotAcceptACode_andGetsAWarningInstead() {
+    void sdk_isRefusedWithTheCommandThatAcceptsTheCode() {
         put("program/shop/app.yaml", CONTENT);
         try (AttuneClient client = AttuneClient.builder()
                 .endpoints(node.cli().endpoints())
@@ -259,11 +290,15 @@ final class AccidentsTest extends SharedNodeFixture {
                 .build()) {
             Coordinate file = new Coordinate("program", "shop", "east", "app.yaml");
 
-            assertThat(client.files()
+            assertThatThrownBy(() -> client.files()
                             .publish(file, Bytes.utf8("pool: 7\n"), "")
-                            .join()
-                            .warnings())
-                    .anyMatch(each -> each.endsWith("[hides-keys]"));
+                            .join())
+                    .hasMessageEndingWith("attune put program/shop/east/app.yaml --accept-warning hides-keys");
+            client.files().publish(file, Bytes.utf8(CONTENT), "").join();
+            assertThatThrownBy(
+                            () -> client.files().publish(file, Bytes.EMPTY, "").join())
+                    .hasMessageEndingWith("--accept-warning empty-content");
+            assertThat(ok("get " + file)).isEqualTo(CONTENT);
         }
     }
 

@@ -1,8 +1,12 @@
 package dev.attune.testkit.bridge;
 
 import dev.attune.api.instances.OutcomeResponse;
+import dev.attune.api.warnings.CodedWarning;
 import dev.attune.config.record.JsonFactories;
 import dev.attune.consensus.MemberId;
+import dev.attune.model.AttuneException;
+import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.text.TextFile;
@@ -11,19 +15,22 @@ import dev.attune.server.options.NodeOptions;
 import dev.attune.testkit.internal.ServerRuntime;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
-import java.net.URLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** A single node on free loopback ports. */
@@ -65,13 +72,28 @@ final class EmbeddedNode implements ServerRuntime.Node {
     }
 
     @Override
+    public long putAcceptingAccidents(Coordinate file, Bytes text) throws IOException {
+        HttpURLConnection connection = open(file, "?message=test");
+        connection.setRequestMethod("PUT");
+        connection.setRequestProperty(CodedWarning.ACCEPT_HEADER, "breaks-files,empty-content,flag-in-use,hides-keys");
+        connection.setRequestProperty("Content-Type", "application/octet-stream");
+        connection.setDoOutput(true);
+        try (OutputStream body = connection.getOutputStream()) {
+            body.write(text.unsafeArray());
+        }
+        boolean failed = connection.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST;
+        try (InputStream body = failed ? connection.getErrorStream() : connection.getInputStream()) {
+            JsonNode response = JSON.readTree(body);
+            if (!failed) return response.path("release").asLong();
+            throw new CompletionException(new AttuneException(
+                    ErrorCode.valueOf(response.path("code").asString()),
+                    response.path("detail").asString()));
+        }
+    }
+
+    @Override
     public ServerRuntime.Progress readProgress(Coordinate file, long release) throws IOException {
-        URI address = URI.create("http://" + endpoint() + "/api/v1/envs/" + encode(file.environment()) + "/apps/"
-                + encode(file.application()) + "/files/" + encode(file.file()) + "/outcome?release=" + release);
-        URLConnection connection = address.toURL().openConnection(Proxy.NO_PROXY);
-        connection.setRequestProperty("Authorization", "Bearer " + token);
-        connection.setReadTimeout(TIMEOUT_MILLIS);
-        try (InputStream body = connection.getInputStream()) {
+        try (InputStream body = open(file, "/outcome?release=" + release).getInputStream()) {
             OutcomeResponse outcome =
                     JSON.readValue(new String(body.readAllBytes(), StandardCharsets.UTF_8), OutcomeResponse.class);
             List<String> failures = new ArrayList<>(outcome.reasons());
@@ -80,6 +102,15 @@ final class EmbeddedNode implements ServerRuntime.Node {
                     failures.add(each.key() + ": " + each.detail());
             return new ServerRuntime.Progress(outcome.instances(), outcome.applied(), failures);
         }
+    }
+
+    private HttpURLConnection open(Coordinate file, String suffix) throws IOException {
+        URI address = URI.create("http://" + endpoint() + "/api/v1/envs/" + encode(file.environment()) + "/apps/"
+                + encode(file.application()) + "/files/" + encode(file.file()) + suffix);
+        HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
+        connection.setRequestProperty("Authorization", "Bearer " + token);
+        connection.setReadTimeout(TIMEOUT_MILLIS);
+        return connection;
     }
 
     private static String encode(String name) {

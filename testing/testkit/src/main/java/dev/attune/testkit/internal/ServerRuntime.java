@@ -19,7 +19,8 @@ public interface ServerRuntime {
     Node start(Path directory) throws IOException, InterruptedException;
 
     /** Parses a file. Returns null if its format has no keys. */
-    @Nullable Map<String, String> readKeys(String file, Bytes text);
+    @Nullable
+    Map<String, String> readKeys(String file, Bytes text);
 
     /** Returns the content of a file with a key set. */
     Bytes setKey(String file, Bytes text, String key, String value);
@@ -37,6 +38,9 @@ public interface ServerRuntime {
 
         /** Returns an administrator token. */
         String token();
+
+        /** Publishes a file although that is an evident accident, and returns the release number. */
+        long putAcceptingAccidents(Coordinate file, Bytes text) throws IOException;
 
         /** Returns what the instances of the file's application have reported about a release. */
         Progress readProgress(Coordinate file, long release) throws IOException;

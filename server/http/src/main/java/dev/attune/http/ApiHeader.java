@@ -7,7 +7,10 @@ import dev.attune.api.warnings.CodedWarning;
 public enum ApiHeader {
     IF_MATCH("If-Match", true, "Proceeds only if the current ETag is one of these."),
     IF_NONE_MATCH("If-None-Match", true, "Proceeds only if the current ETag is none of these; * matches any."),
-    REQUEST_ID(RequestIdHeader.NAME, true, "Makes a retry idempotent: <hexadecimal client id>-<sequence>."),
+    REQUEST_ID(
+            RequestIdHeader.NAME,
+            true,
+            "Makes a retry idempotent: <hexadecimal client id>-<sequence>, or any text for files."),
     ACCEPT_WARNING(CodedWarning.ACCEPT_HEADER, true, "The codes of refusals that the sender means to overrule."),
     LAST_EVENT_ID("Last-Event-ID", true, "Resumes the stream after this event."),
     ENVIRONMENT("Attune-Environment", true, "The environment of the sender."),

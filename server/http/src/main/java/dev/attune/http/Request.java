@@ -245,6 +245,31 @@ public final class Request {
                 () -> RequestIdentity.runAs(this, () -> warnings.collect(() -> memory.run(step))), workers);
     }
 
+    /** Returns the request id, if the caller has sent one and the route declares it. */
+    public Optional<String> findId() {
+        return header(RequestIdHeader.NAME)
+                .filter(id -> !id.isEmpty() && route.contract().headers().contains(ApiHeader.REQUEST_ID));
+    }
+
+    /** Returns a salted digest of everything that says what the request does. It reads the whole body, so call it on a worker. */
+    public String digest(String salt) {
+        String head = String.join(
+                "\n",
+                salt,
+                route.operationId(),
+                new TreeMap<>(pathParameters).toString(),
+                new TreeMap<>(query).toString(),
+                header("If-Match").orElse(""),
+                header("If-None-Match").orElse(""),
+                "");
+        return Digests.sha256(Bytes.utf8(head), body);
+    }
+
+    /** Returns whether this attempt has stored a write of files. */
+    public boolean hasStoredWrite() {
+        return !warnings.listWrites().isEmpty();
+    }
+
     /** See {@link RequestIdentity#find}. Without a request id, equal requests of one caller count as attempts of the same. */
     String identify() {
         String attempt = header(RequestIdHeader.NAME)

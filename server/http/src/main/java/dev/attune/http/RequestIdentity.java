@@ -14,7 +14,8 @@ public final class RequestIdentity {
         return findRequest().map(Request::identify);
     }
 
-    static Optional<Request> findRequest() {
+    /** Returns the request; empty in a background task. */
+    public static Optional<Request> findRequest() {
         return Optional.ofNullable(CURRENT.get());
     }
 

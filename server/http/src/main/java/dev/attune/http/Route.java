@@ -121,12 +121,16 @@ public record Route(
 
     /** Returns a copy whose handler runs only after a blocking check, which throws to refuse the request. */
     public Route precededBy(Consumer<Request> check) {
-        Route checked = handledBy(request -> request.onWorker(() -> {
+        return wrappedIn(request -> request.onWorker(() -> {
                     check.accept(request);
                     return request;
                 })
                 .thenCompose(handler::handle));
-        return handler instanceof HeavyHandler ? checked.heavy() : checked;
+    }
+
+    /** Returns a copy with a handler that calls the present one. A heavy route stays heavy. */
+    public Route wrappedIn(RouteHandler wrapper) {
+        return handler instanceof HeavyHandler ? handledBy(wrapper).heavy() : handledBy(wrapper);
     }
 
     /** Makes every request wait for a permit, as a heavy one. This is for a handler whose result can be much larger than the stored data that it reads. */

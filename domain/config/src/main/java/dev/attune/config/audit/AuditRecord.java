@@ -100,12 +100,12 @@ public record AuditRecord(
         return Bytes.wrap(json);
     }
 
-    /** Returns whether these operations store the record of a write, without decoding it. */
-    public static boolean recordsWrite(List<Operation> operations) {
+    /** Returns the id of the record with a write that these operations store, without decoding it. */
+    public static Optional<String> findWrite(List<Operation> operations) {
         for (Operation each : operations)
             if (each instanceof Operation.Put put && ALL.contains(put.key()) && find(put.value(), WRITE_FIELD, 0) >= 0)
-                return true;
-        return false;
+                return Optional.of(idOf(put.key()));
+        return Optional.empty();
     }
 
     /** Returns whether an encoded record has a write whose outcome no instance decides, without decoding it. */

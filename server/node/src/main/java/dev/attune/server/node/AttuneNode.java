@@ -429,6 +429,7 @@ public final class AttuneNode implements AutoCloseable {
                         core::findClientRefusal,
                         caller -> streams.isOver(caller, clock.millis())));
         KnownEnvironmentRoutes.guard(table, new KeyspaceClient(core.keyspace()));
+        services.guardRetries(table, leader, changes, rollouts);
         manual.mount(table);
         ServiceLoader.load(Routes.class, Routes.class.getClassLoader()).forEach(each -> each.mount(table));
         SettingsService settings = new SettingsService(new KeyspaceClient(core.keyspace()), audit);

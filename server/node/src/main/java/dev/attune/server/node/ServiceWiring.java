@@ -78,6 +78,9 @@ import dev.attune.workflows.overview.OverviewService;
 import dev.attune.workflows.overview.UnsetSecrets;
 import dev.attune.workflows.promotion.PromotionRoutes;
 import dev.attune.workflows.promotion.PromotionService;
+import dev.attune.workflows.retries.ExpiredRequestIds;
+import dev.attune.workflows.retries.RetryFilter;
+import dev.attune.workflows.retries.RetryResponder;
 import dev.attune.workflows.rules.RuleRoutes;
 import dev.attune.workflows.rules.RuleService;
 import dev.attune.workflows.timeline.TimelineRoutes;
@@ -224,6 +227,14 @@ final class ServiceWiring {
         leader.every(60, "audit-retention", trail::trim);
         // Every node has its own index.
         new LeaderTasks(core.threads(), core::hasCaughtUp).every(10, "audit-indexing", () -> index.runRound(reads));
+    }
+
+    /** Makes the retries of file writes idempotent. Call it after their routes are mounted. */
+    void guardRetries(RouteTable table, LeaderTasks leader, ChangeService changes, RolloutParts rollouts) {
+        RetryResponder responder =
+                new RetryResponder(reads, fileServices.pipeline().rolloutIndex(), changes, rollouts.rollouts());
+        new RetryFilter(reads.async(), responder).guard(table);
+        leader.every(600, "expired-request-ids", new ExpiredRequestIds(reads, clock)::delete);
     }
 
     /** Mounts the routes that deliver configuration and events to clients over HTTP. */

@@ -1,7 +1,10 @@
 package dev.attune.services.keyspace;
 
 import dev.attune.config.audit.AuditRecord;
+import dev.attune.http.RequestIdentity;
 import dev.attune.http.RequestWarnings;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
@@ -11,6 +14,8 @@ import dev.attune.store.CommandCheck;
 import dev.attune.store.CommandResult;
 import dev.attune.store.StagedTxn;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Writes a transaction of a service as one command, or as a {@link StagedTxn} if it exceeds one. Thread-safe; blocks. */
 public final class TxnWriter {
@@ -43,14 +48,35 @@ public final class TxnWriter {
                 && Math.max(txn.compares().size(), txn.then().size()) <= CommandCheck.TXN_OPERATIONS_MAX;
     }
 
-    /** Every write passes here, so this is where its request learns its number. */
+    /**
+     * Every write passes here, so this is where it gets its {@link RequestMarker}, and where its request learns its number. Fails with
+     * {@code ALREADY_APPLIED} if another attempt of the request was faster.
+     */
     static CommandResult write(Keyspace keyspace, Operation.Txn txn) {
-        CommandResult result = submit(keyspace, txn);
-        if (result.result() instanceof OperationResult.Txn done
-                && done.succeeded()
-                && result.revision() < DRY_RUN_REVISION
-                && AuditRecord.recordsWrite(txn.then())) RequestWarnings.addWrite(result.revision());
+        String record = AuditRecord.findWrite(txn.then()).orElse(null);
+        if (record == null) return submit(keyspace, txn);
+        Operation.Put marker = RequestIdentity.findRequest()
+                .filter(request -> !request.hasStoredWrite())
+                .flatMap(request -> RequestMarker.plan(request, record))
+                .orElse(null);
+        CommandResult result = submit(keyspace, marker == null ? txn : withNewKey(txn, marker));
+        if (!(result.result() instanceof OperationResult.Txn done) || result.revision() >= DRY_RUN_REVISION)
+            return result;
+        if (done.succeeded()) RequestWarnings.addWrite(result.revision());
+        else if (marker != null
+                && new KeyspaceClient(keyspace)
+                        .one(marker.key(), ReadLevel.atLeast(result.revision()))
+                        .isPresent())
+            throw new AttuneException(ErrorCode.ALREADY_APPLIED, "Another attempt of this request was faster.");
         return result;
+    }
+
+    private static Operation.Txn withNewKey(Operation.Txn txn, Operation.Put put) {
+        List<Compare> conditions = new ArrayList<>(txn.compares());
+        conditions.add(Compare.absent(put.key()));
+        List<Operation> writes = new ArrayList<>(txn.then());
+        writes.add(put);
+        return new Operation.Txn(conditions, writes, txn.otherwise());
     }
 
     private static CommandResult submit(Keyspace keyspace, Operation.Txn txn) {

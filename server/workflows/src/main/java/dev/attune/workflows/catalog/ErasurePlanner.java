@@ -76,6 +76,7 @@ final class ErasurePlanner {
     private static final List<String> ENVIRONMENT_FOLDERS = List.of(
             "apply/commit",
             "apply/failure",
+            "audit/request",
             "notify/channel",
             "notify/emergency",
             "notify/log",

@@ -5,6 +5,7 @@ import dev.attune.simulator.check.Violation;
 import dev.attune.simulator.outcome.OutcomeCounts;
 import dev.attune.simulator.outcome.RecordedWrite;
 import dev.attune.simulator.outcome.WriteHistory;
+import dev.attune.simulator.outcome.WriteResponse;
 import dev.attune.simulator.outcome.WriteResponse.Outcome;
 import java.util.EnumMap;
 import java.util.List;
@@ -18,6 +19,7 @@ final class WriteSummary {
     private final Map<Violation.Kind, Integer> violationKinds = new EnumMap<>(Violation.Kind.class);
 
     private final Map<Outcome, Integer> stages = new EnumMap<>(Outcome.class);
+    private final Map<String, Integer> retries = new TreeMap<>();
     private final OutcomeCounts counts = new OutcomeCounts();
 
     /** The rounds on one kind of cluster. */
@@ -28,9 +30,12 @@ final class WriteSummary {
 
         void add(WriteHistory history) {
             history.writes().forEach(each -> outcomes.merge(each.response().outcome(), 1, Integer::sum));
-            for (RecordedWrite each : history.writes())
-                if (each.mode() == RecordedWrite.Mode.PROTECTED)
-                    stages.merge(each.response().outcome(), 1, Integer::sum);
+            for (RecordedWrite each : history.writes()) {
+                Outcome outcome = each.response().outcome();
+                if (each.mode() == RecordedWrite.Mode.PROTECTED) stages.merge(outcome, 1, Integer::sum);
+                WriteResponse retry = each.retry();
+                if (retry != null) retries.merge(outcome + " then " + retry.outcome(), 1, Integer::sum);
+            }
         }
 
         void addFaults(Map<ProcessFaultKind, Integer> counts) {
@@ -71,6 +76,7 @@ final class WriteSummary {
             text.append(" | " + row.faults + " | " + row.violations + " |\n");
         });
         return text + counts.describe() + "\nWrites with a canary stage: " + (stages.isEmpty() ? "none" : stages)
+                + "\nRetries with a request id: " + (retries.isEmpty() ? "none" : retries)
                 + "\nFaults: " + (faultKinds.isEmpty() ? "none" : faultKinds) + "\nViolations: "
                 + (isClean() ? "none" : violationKinds) + "\n";
     }

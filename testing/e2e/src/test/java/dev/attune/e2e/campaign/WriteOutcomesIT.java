@@ -23,7 +23,7 @@ final class WriteOutcomesIT {
         assertThat(ended.text())
                 .as("some are released, refused and rolled back")
                 .containsPattern(ROW);
-        assertThat(ended.text()).contains("Writes with a canary stage: {");
+        assertThat(ended.text()).contains("Writes with a canary stage: {", "Retries with a request id: {");
     }
 
     @Test

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * value was rejected by an instance, failed on one or ended one. No instance ran the value of a write that was turned away as busy. No
  * protected write pauses, and no two are on the canaries of one application at once.
  *
- * <p>The history agrees with the response, and a canary rule's value reaches nobody else. In the end, no file is locked, and each
+ * <p>The history agrees with the response, a retried write is stored at most once, and a canary rule's value reaches nobody else. In the end, no file is locked, and each
  * instance runs the current values or is rightly shown as broken. {@link Excuse} has the exceptions.
  */
 public final class OutcomeChecker {
@@ -31,6 +31,7 @@ public final class OutcomeChecker {
             FileWrites writes = new FileWrites(file, history.writes(), evidence, violations::add, counts);
             new ContentRules(writes).check();
             writes.all().forEach(new ResponseRules(writes, evidence, history.conditions())::check);
+            writes.all().forEach(new RetryRules(writes)::check);
             violations.addAll(checkCanaries(file, evidence));
             if (file.locked())
                 violations.add(new Violation(Violation.Kind.FILE_LOCKED, file.name() + " accepts no write"));

@@ -3,6 +3,7 @@ package dev.attune.simulator.outcome;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One write of a file, as its writer saw it. All times of a history are milliseconds on one clock.
@@ -11,6 +12,7 @@ import java.util.TreeMap;
  * @param values the keys that it sets
  * @param endMillis when the writer had its outcome, or gave up
  * @param response the last one; after an open outcome, that is the end of the rollout
+ * @param retry the last response to the retries with its request id; null if there were none
  */
 public record RecordedWrite(
         String id,
@@ -19,9 +21,22 @@ public record RecordedWrite(
         Map<String, String> values,
         long startMillis,
         long endMillis,
-        WriteResponse response) {
+        WriteResponse response,
+        @Nullable WriteResponse retry) {
     public RecordedWrite {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
+    }
+
+    /** Creates a write that was not retried. */
+    public RecordedWrite(
+            String id,
+            Mode mode,
+            String file,
+            Map<String, String> values,
+            long startMillis,
+            long endMillis,
+            WriteResponse response) {
+        this(id, mode, file, values, startMillis, endMillis, response, null);
     }
 
     /** The ways to write. */
@@ -55,6 +70,7 @@ public record RecordedWrite(
     @Override
     public String toString() {
         return startMillis + ".." + endMillis + " " + id + " " + mode + " " + file + " " + values + ": "
-                + response.outcome() + " " + response.text();
+                + response.outcome() + " " + response.text()
+                + (retry == null ? "" : "; retry: " + retry.outcome() + " " + retry.text());
     }
 }

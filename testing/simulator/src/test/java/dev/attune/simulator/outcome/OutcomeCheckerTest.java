@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each history has a file with the keys a and b, two running instances, and a write of a=new from 100 to 200 ms. */
 final class OutcomeCheckerTest {
@@ -374,6 +376,56 @@ final class OutcomeCheckerTest {
         instances.set(0, new FinalInstance(ONE, NEW, ReportedStatus.BROKEN));
         events.add(new InstanceEvent(150, ONE, Kind.FAILED, "old"));
         expect();
+    }
+
+    @Test
+    void retryThatGetsTheOutcomeOfItsWrite_passes() {
+        retry(Outcome.RELEASED);
+        list("new", NEW, true);
+        expect();
+    }
+
+    @Test
+    void retryOfAWriteThatWasNeverStored_mayFail() {
+        retry(Outcome.BUSY);
+        expect();
+    }
+
+    @Test
+    void retryThatWritesAgain_isReported() {
+        retry(Outcome.RELEASED);
+        list("new", NEW, false);
+        list("new", NEW, true);
+        expect(Violation.Kind.DUPLICATE_EFFECT);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BUSY", "REFUSED", "ROLLED_BACK"})
+    void retryThatReportsAReleasedWriteAsFailed_isReported(Outcome outcome) {
+        retry(outcome);
+        list("new", NEW, true);
+        expect(Violation.Kind.FAILED_BUT_APPLIED);
+    }
+
+    @Test
+    void retryThatReportsAnUndoneWriteAsReleased_isReported() {
+        retry(Outcome.RELEASED);
+        list("new", NEW, false);
+        did(ONE, Kind.FAILED);
+        expect(Violation.Kind.VIEWS_DIFFER);
+    }
+
+    /** Adds an immediate write whose first response was lost. */
+    private void retry(Outcome outcome) {
+        writes.add(new RecordedWrite(
+                "new",
+                Mode.IMMEDIATE,
+                "file",
+                Map.of("a", "new"),
+                100,
+                200,
+                WriteResponse.of(Outcome.UNKNOWN, "", ""),
+                WriteResponse.of(outcome, "", "")));
     }
 
     private void write(WriteResponse response) {

@@ -84,7 +84,8 @@ final class CanaryStages {
                 write.values(),
                 write.startMillis(),
                 write.endMillis(),
-                write.response());
+                write.response(),
+                write.retry());
     }
 
     synchronized List<Violation> listViolations() {

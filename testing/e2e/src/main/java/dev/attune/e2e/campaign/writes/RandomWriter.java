@@ -24,6 +24,7 @@ final class RandomWriter {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String AWAITS_CANARY = "An earlier write is being tested on a canary";
     private static final long RETRY_MILLIS = 300;
+    private static final int RETRIES_MAX = 20;
 
     private final WorkloadContext context;
     private final EnvironmentLog log;
@@ -200,17 +201,51 @@ final class RandomWriter {
 
     private Outcome write(String id, Mode mode, WorkloadFile file, Map<String, String> values, Request request)
             throws InterruptedException {
-        RestClient node = context.drawNode(random);
+        RestClient node = drawNode(id);
         long startMillis = context.nowMillis();
         WriteResponse response = send(node, mode, file, request);
         // The CLI waits for its turn in this way. In the other workload, a busy write is no failure.
         while (context.workload() == WriteWorkload.DEPLOYMENTS
                 && response.text().contains(AWAITS_CANARY)
                 && !context.isOverdue()) response = send(node, mode, file, request);
-        log.add(new RecordedWrite(id, mode, file.address(), values, startMillis, context.nowMillis(), response));
-        if (response.outcome() == Outcome.BUSY || response.outcome() == Outcome.UNKNOWN)
-            TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+        long endMillis = context.nowMillis();
+        boolean isUnknown = response.outcome() == Outcome.UNKNOWN;
+        // Faults lose too few responses, so some writers act as if theirs was lost.
+        WriteResponse retry =
+                isUnknown || (isStored(response) && random.nextInt(8) == 0) ? retry(id, mode, file, request) : null;
+        log.add(new RecordedWrite(
+                id,
+                mode,
+                file.address(),
+                values,
+                startMillis,
+                isUnknown ? context.nowMillis() : endMillis,
+                response,
+                retry));
+        if (response.outcome() == Outcome.BUSY) TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
         return response.outcome();
+    }
+
+    private RestClient drawNode(String requestId) throws InterruptedException {
+        return context.drawNode(random).withHeader("Attune-Request-Id", requestId);
+    }
+
+    /** Status 200 means that the content was current already. */
+    private static boolean isStored(WriteResponse response) {
+        return response.outcome() == Outcome.ROLLED_BACK
+                || (response.outcome() == Outcome.RELEASED && !response.text().startsWith("200 "));
+    }
+
+    /** Sends the request to any node, until the response is about the write and not only about this attempt. */
+    private WriteResponse retry(String id, Mode mode, WorkloadFile file, Request request) throws InterruptedException {
+        for (int attempt = 0; attempt < RETRIES_MAX && !context.isOverdue(); attempt++) {
+            TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
+            WriteResponse response = send(drawNode(id), mode, file, request);
+            boolean asksForRetry = response.outcome() == Outcome.UNKNOWN
+                    || (response.outcome() == Outcome.BUSY && !response.text().matches("(?s)(409|412) .*"));
+            if (!asksForRetry) return response;
+        }
+        return WriteResponse.of(Outcome.UNKNOWN, "", "no retry has got an outcome");
     }
 
     private WriteResponse send(RestClient node, Mode mode, WorkloadFile file, Request request)

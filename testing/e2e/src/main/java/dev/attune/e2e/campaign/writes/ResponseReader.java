@@ -46,6 +46,7 @@ final class ResponseReader {
             }
             case "CONFLICT", "OVERLOADED", "NOT_LEADER", "UNAVAILABLE", "DEADLINE_EXCEEDED", "NO_SPACE", "COMPACTED" ->
                 Outcome.BUSY;
+            case "ALREADY_APPLIED" -> Outcome.RELEASED;
             case "OUTCOME_UNKNOWN" -> Outcome.UNKNOWN;
             default -> throw new IllegalStateException("a valid write failed with " + code + ": " + detail);
         };

@@ -231,7 +231,7 @@ export interface components {
             comments?: components["schemas"]["ChangeComment"][];
             /** @description The files whose edits overlap with a later write, as environment/application/overlay/file. */
             conflicts?: string[];
-            /** @description True if the caller wrote its commits or promoted values, and so may not approve it. */
+            /** @description True if the caller submitted it, or wrote its commits or promoted values, and so may not approve it. */
             callerIsCoauthor?: boolean;
             /** @description Present if the change is open, and sets a canary rule that exists. */
             canaryDiff?: components["schemas"]["ChangeDetailsCanaryDiff"];

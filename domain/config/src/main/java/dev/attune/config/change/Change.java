@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param dueMillis the scheduled release time, in epoch milliseconds; 0 if it is not scheduled
  * @param note why it was rejected, why a scheduled release failed, or the state of its rollout; otherwise empty
  * @param results the releases, in the order of the edits; empty until the change is released
- * @param coauthors the authors of its commits, or of the releases that a promotion copies; empty for other changes
+ * @param coauthors the authors of its commits or of the releases that a promotion copies, and whoever has submitted it in place of its author
  */
 public record Change(
         String id,

@@ -446,8 +446,15 @@ public final class ChangeService {
                 held,
                 caller.name(),
                 "change.submit",
-                (flow, change) -> scheduleIfApproved(caller, held, flow.submit(change)),
+                (flow, change) -> scheduleIfApproved(caller, held, addSubmitter(flow.submit(change), caller)),
                 additional);
+    }
+
+    /** Whoever asks for the approval of another's draft counts as an author, so that a release still takes two people who want it. */
+    private static Change addSubmitter(Change change, Principal caller) {
+        if (change.state() != ChangeState.REVIEW || change.isWrittenBy(caller.name())) return change;
+        return change.withCoauthors(Stream.concat(change.coauthors().stream(), Stream.of(caller.name()))
+                .toList());
     }
 
     private Change scheduleIfApproved(Principal caller, StoredChange held, Change next) {
@@ -466,7 +473,7 @@ public final class ChangeService {
         if (isBlockedAsAuthor(caller, held))
             throw new AttuneException(
                     ErrorCode.PERMISSION_DENIED,
-                    "The author of the commit or of the promoted release may not approve this change (expected: somebody else).");
+                    "The submitter, or the author of the commit or of the promoted release, may not approve this change (expected: somebody else).");
         receipts.requireReviewed(held, caller.name(), reviewed, digest(held));
         List<String> files = approved.edits().stream()
                 .map(edit -> new Coordinate(environment, edit.application(), edit.cluster(), edit.file()).toString())

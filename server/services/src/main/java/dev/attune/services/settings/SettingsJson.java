@@ -92,13 +92,19 @@ public final class SettingsJson {
                 Objects.requireNonNullElse(body.environmentKeys(), current.environmentKeys()));
     }
 
-    /** Keeps the approvals of applications, the protection, its untested keys and guards, and the bake time if the body has none. */
-    public static EnvironmentSettings toSettings(EnvironmentSettingsRequest body, EnvironmentSettings current) {
+    /**
+     * Keeps the approvals of applications, the protection, its untested keys and guards, and the bake time if the body has none. Drops the stored
+     * freezes that have ended. A new one stays, so that its author gets a warning.
+     */
+    static EnvironmentSettings toSettings(
+            EnvironmentSettingsRequest body, EnvironmentSettings current, long nowMillis) {
         return new EnvironmentSettings(
                 requireNonNullElse(body.approvals(), 0),
-                body.freezes() == null
-                        ? List.of()
-                        : body.freezes().stream().map(SettingsJson::toFreeze).toList(),
+                ApiValues.orEmpty(body.freezes()).stream()
+                        .map(SettingsJson::toFreeze)
+                        .filter(each -> each.toMillis() > nowMillis
+                                || !current.freezes().contains(each))
+                        .toList(),
                 requireNonNullElse(body.keepReleases(), 0),
                 requireNonNullElse(body.keepDays(), 0),
                 body.tuning() == null ? TuningBudgets.DEFAULT : toBudgets(body.tuning()),

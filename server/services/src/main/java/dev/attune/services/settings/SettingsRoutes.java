@@ -113,7 +113,7 @@ public final class SettingsRoutes implements Routes {
                 request.principal(),
                 environment,
                 current -> FileRequests.checked(() -> {
-                    EnvironmentSettings next = SettingsJson.toSettings(body, current);
+                    EnvironmentSettings next = SettingsJson.toSettings(body, current, settings.nowMillis());
                     guards.requireResults(
                             environment,
                             next.delivery().guards().stream()

@@ -187,6 +187,10 @@ public final class SettingsService {
         });
     }
 
+    long nowMillis() {
+        return audit.millis();
+    }
+
     /** Returns the compares that hold while the gate's decision does. */
     private List<Compare> admit(Coordinate file, FileSettings wanted) {
         List<KeyValue> pointers =

@@ -3,8 +3,11 @@ package dev.attune.e2e.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.e2e.cluster.InProcessCli;
+import dev.attune.harness.rest.RestClient;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -178,6 +181,77 @@ final class ApprovalWorkflowTest extends SharedNodeFixture {
         assertThat(exits(2, release)).contains("needs a reason");
         assertThat(ok(release + " -m outage")).contains(" is released");
         assertThat(ok("audit list --target night/a")).contains("file.emergency", "outage");
+    }
+
+    @Test
+    void withdrawnRequest_cannotBeApprovedByWhoeverSubmitsItAgain() throws Exception {
+        InProcessCli author = prepare("again");
+        String id = ok(author, "change create again --submit --set a/app.yaml:size=2")
+                .split(" ", -1)[1];
+        ok(author, "change reopen again " + id);
+
+        ok("change submit again " + id);
+
+        ok("change show again " + id);
+        assertThat(node.cli().refused("", "change", "approve", "again", id)).contains("The submitter");
+        assertThat(author.refused("", "change", "approve", "again", id)).contains("may not approve");
+        exits(1, "change release again " + id);
+        ok(node.as("again-third", "publisher"), "change approve again " + id);
+        ok("change release again " + id);
+    }
+
+    @Test
+    void withdrawnRequestOfASource_cannotBeApprovedByWhoeverAppliesItAgain() throws Exception {
+        InProcessCli author = prepare("source");
+        write("source/app.yaml", "size: 1\nname: x\nmore: 1\n");
+        ok(author, "apply source/a source");
+        String id = changes("source", "REVIEW").get(0);
+        ok(author, "change reopen source " + id);
+
+        ok("apply source/a source");
+
+        assertThat(changes("source", "REVIEW")).containsExactly(id);
+        assertThat(node.cli().refused("", "change", "approve", "source", id)).contains("The submitter");
+    }
+
+    @Test
+    void requestThatItsAuthorSubmitsAgain_canBeApprovedByWhoeverWithdrewIt() throws Exception {
+        InProcessCli author = prepare("own");
+        String id = approve(author, "own", "change create own --submit --set a/app.yaml:size=2");
+        ok("change reopen own " + id);
+
+        ok(author, "change submit own " + id);
+
+        ok("change approve own " + id);
+    }
+
+    @Test
+    void endedFreezes_makeRoomForANewOne() throws Exception {
+        ok("environment create thawed");
+        String ended = IntStream.range(1900, 1963)
+                .mapToObj(year ->
+                        "{\"from\": \"%1$d-01-01T00:00:00Z\", \"to\": \"%1$d-01-02T00:00:00Z\"}".formatted(year))
+                .collect(Collectors.joining(","));
+        RestClient.of(node.cli().endpoints())
+                .withToken(node.cli().token())
+                .call(
+                        "PUT",
+                        "/api/v1/envs/thawed/settings",
+                        "{\"freezes\": [" + ended
+                                + ", {\"from\": \"2020-01-01T00:00:00Z\", \"to\": \"2998-01-01T00:00:00Z\"}]}");
+
+        assertThat(ok("environment settings thawed --freeze 2999-12-24T00:00:00Z..2999-12-27T00:00:00Z -o json"))
+                .contains("2998-01-01", "2999-12-24")
+                .doesNotContain("1962-");
+    }
+
+    @Test
+    void reasonWithoutAFreeze_isRefused() {
+        ok("environment create reason");
+
+        for (String more : List.of("", " --thaw", " --approvals 1"))
+            assertThat(exits(2, "environment settings reason --reason New" + more))
+                    .contains("--reason needs --freeze");
     }
 
     private InProcessCli prepare(String environment) throws IOException {

@@ -1,7 +1,7 @@
-import { deepEqual, doesNotMatch, equal, match } from "node:assert/strict";
-import { test } from "node:test";
+import { deepEqual, doesNotMatch, equal, match, ok } from "node:assert/strict";
+import { test, type TestContext } from "node:test";
 import { render } from "preact-render-to-string";
-import { call } from "../../main/web/api/http";
+import { call, toProblem } from "../../main/web/api/http";
 import { Forecast } from "../../main/web/components/forecast";
 import { ToastHost } from "../../main/web/ui/toast";
 import { Submission, submissions } from "../../main/web/api/submissions";
@@ -77,4 +77,59 @@ test("a write that was stored before its cancellation says that it is too late",
   await submission.send(() => call("PUT", "/file"));
 
   equal(submission.state.outcome, "too-late");
+});
+
+const started = () => new Response("{}", { status: 202, headers: { "Attune-Rollout": "prod/7" } });
+const staged = () => new Response(JSON.stringify({ number: 7, step: 2, phase: "STAGE" }));
+const stopped = () => new Response(JSON.stringify({ ended: true, phase: "ROLLED_BACK", stop: { cause: "cancel" } }));
+const refuse = (status: number, code: string) => new Response(JSON.stringify({ code, detail: "no" }), { status });
+const lose = (): Response => {
+  throw new TypeError("Failed to fetch");
+};
+
+/** Submits a write that gets these responses, and clicks Cancel as soon as the console says that a poll has failed. */
+async function cancelAfterFailedPoll(context: TestContext, polls: (() => Response)[], cancel: () => Response) {
+  const submission = new Submission();
+  const requests: string[] = [];
+  const responses = [started, ...polls];
+  context.mock.method(globalThis, "fetch", (url: string, { method }: RequestInit) => {
+    requests.push(`${method} ${url.split("/").at(-1)}`);
+    return Promise.resolve().then(url.endsWith("/cancel") ? cancel : responses.shift());
+  });
+  context.mock.method(globalThis, "setTimeout", (poll: () => void) => {
+    ok(submission.state.unreachable && submissions.value.includes(submission));
+    submission.cancel();
+    setImmediate(poll);
+  });
+  const failure = await submission.send(() => call("PUT", "/file")).catch(toProblem);
+  return { code: failure?.code, requests, state: submission.state };
+}
+
+for (const [name, polls] of Object.entries({
+  "a lost poll": [staged, lose, stopped],
+  "a lost first poll": [lose, stopped],
+  "a poll without a leader": [staged, () => refuse(503, "UNAVAILABLE"), stopped],
+}))
+  test(`after ${name}, Cancel still stops the write`, async (context) => {
+    const { code, requests, state } = await cancelAfterFailedPoll(context, polls, staged);
+
+    equal(code, "CANCELLED");
+    ok(requests.includes("POST cancel"));
+    equal(state.unreachable, false);
+  });
+
+test("a cancellation that does not reach the server says so, and the write is followed to its end", async (context) => {
+  const released = () => new Response(JSON.stringify({ ended: true, phase: "COMMITTED" }));
+
+  const { code, state } = await cancelAfterFailedPoll(context, [staged, lose, released], lose);
+
+  equal(code, undefined);
+  equal(toProblem(state.cancelFailure).code, "OUTCOME_UNKNOWN");
+  equal(state.outcome, "released");
+});
+
+test("a write that the user may no longer read is said to go on", async (context) => {
+  const { code } = await cancelAfterFailedPoll(context, [staged, () => refuse(403, "PERMISSION_DENIED")], lose);
+
+  equal(code, "NOT_FOLLOWED");
 });

@@ -264,17 +264,7 @@ async function awaitOutcome(address: string, submission: Submission): Promise<vo
         submission.update({ cancelled: false, cancelFailure: failure });
     });
   if (submission.state.cancelled) submission.onCancel();
-  let rollout: Rollout | undefined;
-  try {
-    while (!rollout?.ended) {
-      rollout = await call<Rollout>("GET", path, { query: rollout ? { wait: 20, after: rollout.step } : {} });
-      submission.update({ rollout, ...(!rollout.ended && { progress: rollout }) });
-    }
-  } catch {
-    throw new Problem(0, "OUTCOME_UNKNOWN", "");
-  } finally {
-    submission.onCancel = undefined;
-  }
+  const rollout = await pollUntilEnded(path, submission).finally(() => (submission.onCancel = undefined));
   if (rollout.stop?.cause === "cancel") throw cancelled();
   if (rollout.phase === "COMMITTED") {
     if (rollout.onInconclusive === "proceed" && rollout.reason)
@@ -282,6 +272,25 @@ async function awaitOutcome(address: string, submission: Submission): Promise<vo
     return;
   }
   throw new Problem(412, "FAILED_PRECONDITION", describeFailure(rollout));
+}
+
+const POLL_RETRY_MILLIS = 1_000;
+
+/** A write goes on whether or not it is followed, so only the loss of access to its rollout ends the polling. */
+async function pollUntilEnded(path: string, submission: Submission): Promise<Rollout> {
+  let rollout: Rollout | undefined;
+  while (!rollout?.ended) {
+    try {
+      rollout = await call<Rollout>("GET", path, { query: rollout ? { wait: 20, after: rollout.step } : {} });
+      submission.update({ rollout, unreachable: false, ...(!rollout.ended && { progress: rollout }) });
+    } catch (failure) {
+      const { status, message } = toProblem(failure);
+      if ([401, 403, 404].includes(status)) throw new Problem(status, "NOT_FOLLOWED", message);
+      submission.update({ unreachable: true, progress: rollout ?? "first-poll" });
+      await new Promise((resolve) => setTimeout(resolve, POLL_RETRY_MILLIS));
+    }
+  }
+  return rollout;
 }
 
 /** Returns the message that a node gives the writer of this failed rollout. */

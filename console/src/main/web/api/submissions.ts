@@ -5,8 +5,10 @@ import type { Rollout } from "./types";
 export const submissions = new Store<Submission[]>([]);
 
 interface State {
-  /** What the write waits for: its turn, or its rollout. */
-  progress?: "turn" | Rollout;
+  /** What the write waits for: its turn, the first state of its rollout, or the end of that rollout. */
+  progress?: "turn" | "first-poll" | Rollout;
+  /** Whether the last poll of its rollout has failed. */
+  unreachable?: boolean;
   /** Whether an open dialog shows the progress and the outcome. */
   inDialog?: boolean;
   /** Whether the user has asked to cancel it. */

@@ -72,13 +72,14 @@ function SubmissionNotice({ of }: { of: Submission }) {
   );
 }
 
-function describe({ state: { outcome, rollout, cancelled } }: Submission, now: number): [Tone, string] {
+function describe({ state: { outcome, rollout, cancelled, unreachable } }: Submission, now: number): [Tone, string] {
   if (outcome === "released") return ["done", t.released];
   if (outcome === "too-late" || (!outcome && cancelled && rollout?.phase === "DO_COMMIT"))
     return ["warning", t.tooLateToCancel];
   if (outcome)
     return [toProblem(outcome.failure).code === "CANCELLED" ? "idle" : "failed", describeFailure(outcome.failure)];
   if (cancelled) return ["active", t.cancelling];
+  if (unreachable) return ["warning", t.writeUnreachable];
   if (!rollout) return ["active", t.waitingForCanary];
   const step = listSteps(rollout, now).find(({ current }) => current);
   return ["active", step ? `${step.name}: ${step.detail}` : namePhase(rollout)];
@@ -86,5 +87,6 @@ function describe({ state: { outcome, rollout, cancelled } }: Submission, now: n
 
 function describeFailure(failure: unknown): string {
   const { code, message } = toProblem(failure);
-  return localize(message) || translate(t.problems, code, "");
+  const meaning = translate(t.problems, code, "");
+  return code === "NOT_FOLLOWED" ? `${meaning} ${localize(message)}` : localize(message) || meaning;
 }

@@ -134,7 +134,7 @@ export function FormDialog({ title, large, onSubmit, ...form }: FormProps & { ti
       submission.update({ outcome: { failure } });
     }
   };
-  const progress = running.current?.state.progress;
+  const { progress, unreachable } = running.current?.state ?? {};
   const close = () => (running.current?.state.progress ? closeDialog() : dismissDialog());
   const cancel = () => {
     running.current?.cancel();
@@ -150,7 +150,12 @@ export function FormDialog({ title, large, onSubmit, ...form }: FormProps & { ti
           progress === "turn" ? (
             <Notice tone="active">{t.waitingForCanary}</Notice>
           ) : (
-            progress && <Stages rollout={progress} />
+            progress && (
+              <>
+                {progress !== "first-poll" && <Stages rollout={progress} />}
+                {unreachable && <Notice tone="warning">{t.writeUnreachable}</Notice>}
+              </>
+            )
           )
         }
       />

@@ -1730,6 +1730,10 @@ export interface components {
             value?: string;
             /** @description True if the key was removed or its file was deleted; otherwise absent. */
             removed?: boolean;
+            /** @description The outcome of its write, as in the history. Absent for a decision or a gap. */
+            outcome?: string;
+            /** @description True if a test or a person has ended its write; otherwise absent. */
+            stopped?: boolean;
         };
         KillSwitchList: {
             off: components["schemas"]["OverrideEntry"][];

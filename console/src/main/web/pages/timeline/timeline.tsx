@@ -3,6 +3,7 @@ import { applicationCrumbs } from "../../components/files";
 import { at, setQuery } from "../../components/here";
 import { useMetric, useSuggestedExpressions } from "../../components/metrics";
 import { ValueChange } from "../../components/values";
+import { WriteOutcomePill } from "../../release/write-table";
 import { Card } from "../../ui/card";
 import { Field } from "../../ui/fields";
 import { Page } from "../../ui/page";
@@ -73,7 +74,12 @@ export function KeyTimelinePage({ file, name, query }: { file: Coordinate; name:
                     kind: "text",
                     cell: (entry) => (
                       <>
-                        <EventPill what={entry.what} /> {trimSentence(entry.text)}
+                        {entry.outcome && entry.outcome !== "released" ? (
+                          <WriteOutcomePill outcome={entry.outcome} stopped={entry.stopped} />
+                        ) : (
+                          <EventPill what={entry.what} />
+                        )}{" "}
+                        {trimSentence(entry.text)}
                         <Repeats {...entry} />
                       </>
                     ),

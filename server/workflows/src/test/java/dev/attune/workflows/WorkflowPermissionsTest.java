@@ -1,9 +1,11 @@
 package dev.attune.workflows;
 
 import dev.attune.access.Permission;
+import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.drafts.DraftRequest;
 import dev.attune.api.promotion.PromoteRequest;
+import dev.attune.api.tuning.KeyTimeline;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
@@ -12,6 +14,8 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.auth.ServiceMatrix;
 import dev.attune.services.auth.TokenService;
+import dev.attune.services.autopilot.Decided;
+import dev.attune.services.autopilot.Decisions;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.changes.WriteUndoer;
 import dev.attune.services.instances.CrashService;
@@ -48,6 +52,7 @@ import dev.attune.workflows.overview.UnsetSecrets;
 import dev.attune.workflows.promotion.PromotionScope;
 import dev.attune.workflows.promotion.PromotionService;
 import dev.attune.workflows.rules.RuleService;
+import dev.attune.workflows.timeline.KeyTimelineService;
 import dev.attune.workflows.timeline.TimelineService;
 import java.time.Clock;
 import java.util.List;
@@ -91,7 +96,20 @@ final class WorkflowPermissionsTest {
                 PromotionService.class,
                 RepeatService.class,
                 TimelineService.class,
+                KeyTimelineService.class,
                 UndoService.class);
+    }
+
+    private static final class NoDecisions implements Decisions {
+        @Override
+        public List<Decided> newest(Principal caller, String environment, String application) {
+            return List.of();
+        }
+
+        @Override
+        public List<KeyTimeline.Entry> listOfKey(Principal caller, Coordinate file, String key, int limit) {
+            return List.of();
+        }
     }
 
     private void describe() {
@@ -124,15 +142,21 @@ final class WorkflowPermissionsTest {
                 () -> {
                     throw new AttuneException(ErrorCode.UNAVAILABLE, "There is no cluster here.");
                 }));
-        TimelineService timeline = new TimelineService(
-                files.reader(), changes, rollouts.rollouts(), (by, environment, application) -> List.of());
+        HistoryService history = new HistoryService(
+                reads, files.pipeline().rolloutIndex(), WriteLabels.createIndex(), Clock.systemUTC());
+        TimelineService timeline = new TimelineService(reads, history, rollouts.rollouts(), new NoDecisions());
+        KeyTimelineService keys = new KeyTimelineService(reads, history, new NoDecisions());
+        matrix.row("KeyTimelineService.of/4", Set.of(Verb.READ), by -> keys.of(by, FILE, "v", 10));
+        matrix.row("HistoryService.listEvents/3", Set.of(Verb.READ), by -> history.listEvents(by, FILE, 10));
+        matrix.row(
+                "HistoryService.listEvents/5",
+                Set.of(Verb.READ),
+                by -> history.listEvents(by, "prod", "orders", Long.MAX_VALUE, 10));
         Reservation memory = MemoryBudget.ofHeap().responses().reservation();
         matrix.row(
                 "TimelineService.of/6",
                 Set.of(Verb.READ),
                 by -> timeline.of(by, "prod", "orders", Long.MAX_VALUE, 10, memory));
-        HistoryService history = new HistoryService(
-                reads, files.pipeline().rolloutIndex(), WriteLabels.createIndex(), Clock.systemUTC());
         matrix.row(
                 "HistoryService.list/2",
                 Set.of(Verb.READ),

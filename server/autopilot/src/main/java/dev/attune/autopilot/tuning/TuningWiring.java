@@ -1,6 +1,5 @@
 package dev.attune.autopilot.tuning;
 
-import dev.attune.autopilot.tuning.api.KeyTimelineService;
 import dev.attune.autopilot.tuning.api.NewestDecisions;
 import dev.attune.autopilot.tuning.api.OverrideRoutes;
 import dev.attune.autopilot.tuning.api.PendingProposals;
@@ -76,18 +75,13 @@ public final class TuningWiring {
                 cachedPolicies,
                 metrics,
                 given.clock());
-        PolicyQueryService views = new PolicyQueryService(
-                reads,
-                services.instances(),
-                cachedPolicies,
-                given.files().pipeline().rolloutIndex());
+        PolicyQueryService views = new PolicyQueryService(reads, services.instances(), cachedPolicies);
         DecisionService decisions = new DecisionService(services, views);
         OverrideService overrides =
                 new OverrideService(services, views, given.files().publisher());
         BacktestService backtests = new BacktestService(services, given.policies());
         host = new TuningHost(services, given.status());
-        routes = new TuneRoutes(
-                views, decisions, overrides, backtests, new KeyTimelineService(reads, views), given.clock());
+        routes = new TuneRoutes(views, decisions, overrides, backtests, given.clock());
         proposals = new PendingProposals(views, given.clock());
         newest = new NewestDecisions(views);
         steps = new StepReverter(newest, views, decisions, given.clock());

@@ -12,7 +12,6 @@ import dev.attune.services.audit.AuditLog;
 import dev.attune.services.audit.AuditTrail;
 import dev.attune.services.autopilot.Autopilot;
 import dev.attune.services.autopilot.TrafficSource;
-import dev.attune.services.autopilot.TuningSteps;
 import dev.attune.services.changes.ChangeRoutes;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.changes.SecretRoutes;
@@ -83,6 +82,7 @@ import dev.attune.workflows.retries.RetryFilter;
 import dev.attune.workflows.retries.RetryResponder;
 import dev.attune.workflows.rules.RuleRoutes;
 import dev.attune.workflows.rules.RuleService;
+import dev.attune.workflows.timeline.KeyTimelineService;
 import dev.attune.workflows.timeline.TimelineRoutes;
 import dev.attune.workflows.timeline.TimelineService;
 import java.time.Clock;
@@ -195,8 +195,7 @@ final class ServiceWiring {
                 new UnsetSecrets(reads),
                 tuning.proposals(),
                 core.cluster()::status);
-        new TimelineRoutes(new TimelineService(files, changes, rollouts.rollouts(), tuning.decisions())).mount(table);
-        mountAuditLog(table, leader, changes, rollouts, autopilot.traffic(), tuning.tuningSteps());
+        mountAuditLog(table, leader, changes, rollouts, autopilot.traffic(), tuning);
         new OverviewRoutes(new OverviewService(waiting)).mount(table);
         new SecretRoutes(fileServices.publisher(), settings, changes).mount(table);
         return changes;
@@ -209,10 +208,15 @@ final class ServiceWiring {
             ChangeService changes,
             RolloutParts rollouts,
             TrafficSource traffic,
-            TuningSteps steps) {
+            Autopilot.Engine tuning) {
         AuditIndex index = WriteLabels.createIndex();
         WritePipeline pipeline = fileServices.pipeline();
-        new WriteHistoryRoutes(new HistoryService(reads, pipeline.rolloutIndex(), index, clock)).mount(table);
+        HistoryService history = new HistoryService(reads, pipeline.rolloutIndex(), index, clock);
+        new WriteHistoryRoutes(history).mount(table);
+        new TimelineRoutes(
+                        new TimelineService(reads, history, rollouts.rollouts(), tuning.decisions()),
+                        new KeyTimelineService(reads, history, tuning.decisions()))
+                .mount(table);
         UndoService undo = new UndoService(reads, pipeline, changes, rollouts.rollouts(), audit, index);
         new UndoRoutes(undo).mount(table);
         new RepeatRoutes(new RepeatService(reads, pipeline, changes, rollouts.rollouts(), index)).mount(table);
@@ -220,7 +224,13 @@ final class ServiceWiring {
         leader.every(
                 1,
                 "bake-time",
-                new BakeRunner(reads, traffic, new WriteFeed(pipeline.rolloutIndex()), undo, steps, clock)::runRound);
+                new BakeRunner(
+                                reads,
+                                traffic,
+                                new WriteFeed(pipeline.rolloutIndex()),
+                                undo,
+                                tuning.tuningSteps(),
+                                clock)::runRound);
         AuditTrail trail = new AuditTrail(reads, audit, index);
         new AuditRoutes(trail).mount(table);
         leader.every(1, "audit-sealing", trail::seal);

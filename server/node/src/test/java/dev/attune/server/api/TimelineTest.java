@@ -162,6 +162,61 @@ final class TimelineTest extends SharedNodeFixture {
         assertThat(listValues("past")).containsExactly("NORMAL 1", "NORMAL 2", "ABORTED ", "NORMAL 99");
     }
 
+    @Test
+    void stoppedWrite_hasTheSameAuthorAndOutcome_inTheHistoryAndBothTimelines() throws Exception {
+        step("PUT", "stopped/apps/orders/files/a.yaml", "v: 1");
+        String token = callOk("POST", "/api/v1/tokens", "{\"name\": \"ana\", \"role\": \"admin\"}")
+                .get("token")
+                .asString();
+        String edits =
+                "{\"edits\": [{\"application\": \"orders\", \"file\": \"a.yaml\", \"base\": 1, \"text\": \"v: 2\"}]}";
+        String change = "stopped/changes/"
+                + json(node.call("POST", "/api/v1/envs/stopped/changes", token, edits))
+                        .get("id")
+                        .asString();
+        step("POST", change + "/submit", "");
+        step(
+                "POST",
+                change + "/rollout",
+                "{\"strategy\": \"progressive\", \"stages\": [{\"count\": 1, \"seconds\": 3600}]}");
+        step("POST", "stopped/rollouts/1/abort", "");
+        step("GET", "stopped/rollouts/1?wait=30", "");
+
+        JsonNode write = callEnvs("GET", "stopped/history", "").at("/writes/0");
+        JsonNode ofKey = callEnvs("GET", "stopped/apps/orders/tune/timeline?file=a.yaml&key=v", "")
+                .at("/entries/1");
+        JsonNode ofApplication =
+                callEnvs("GET", "stopped/apps/orders/timeline?limit=2", "").get("entries");
+
+        assertThat(write.path("author").asString()).isEqualTo("ana");
+        assertThat(write.path("stopped").asBoolean()).isTrue();
+        assertThat(ofKey.get("by")).isEqualTo(write.get("author"));
+        assertThat(ofKey.get("outcome")).isEqualTo(write.get("outcome"));
+        assertThat(ofKey.get("stopped")).isEqualTo(write.get("stopped"));
+        assertThat(ofApplication.findValuesAsString("by")).containsExactly("ana", "ana");
+    }
+
+    @Test
+    void writeDuringARolloutOfAnotherKey_isListedOnce_andTheRolloutWithTheReleaseThatBecameCurrent() throws Exception {
+        String file = "merged/apps/orders/files/a.yaml";
+        step("PUT", file, "v: 1\nw: 1\n");
+        step(
+                "POST",
+                "merged/rollouts",
+                "{\"strategy\": \"progressive\", \"stages\": [{\"count\": 1, \"seconds\": 3600}], \"files\":"
+                        + " [{\"application\": \"orders\", \"file\": \"a.yaml\", \"set\": {\"w\": \"9\"}}]}");
+        step("PUT", file, "v: 2\nw: 1\n");
+        assertThat(listValues("merged")).containsExactly("NORMAL 1", "NORMAL 2");
+
+        step("POST", "merged/rollouts/1/promote", "");
+        step("GET", "merged/rollouts/1?wait=30", "");
+
+        assertThat(listValues("merged")).containsExactly("NORMAL 1", "NORMAL 2");
+        assertThat(listEvents("merged", 1)).containsExactly("NORMAL 1>9", "NORMAL 1>2", "NORMAL >1");
+        assertThat(callEnvs("GET", "merged/apps/orders/timeline", "").at("/entries/0/release"))
+                .isEqualTo(callEnvs("GET", file + "/releases", "").get("current"));
+    }
+
     /** Sends a request, and lets its millisecond pass so that the order of events is defined. */
     private void step(String method, String path, String body) throws Exception {
         callEnvs(method, path, body);

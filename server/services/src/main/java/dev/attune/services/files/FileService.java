@@ -328,7 +328,6 @@ public final class FileService {
                 gray,
                 emergencies,
                 resolved,
-                outcomes.activations(),
                 rules,
                 formats,
                 pointer.stable(),

@@ -13,7 +13,6 @@ import java.util.Set;
  * @param gray numbers of those that were released to the instances of a canary rule only
  * @param emergencies numbers of the emergency releases
  * @param outcomes whether each release was ever current, by its number
- * @param activations when promotions and rollouts made releases current, by release number; also for other pages
  * @param rules the canary rule that currently serves a release or its merged copy, by its number
  * @param formats the format of each release, by its number
  * @param current number of the current release, 0 when the file is deleted
@@ -25,7 +24,6 @@ public record ReleasePage<T>(
         Set<Long> gray,
         Set<Long> emergencies,
         Map<Long, ReleaseOutcome> outcomes,
-        Map<Long, Long> activations,
         Map<Long, String> rules,
         Map<Long, Format> formats,
         long current,
@@ -36,7 +34,6 @@ public record ReleasePage<T>(
         gray = Set.copyOf(gray);
         emergencies = Set.copyOf(emergencies);
         outcomes = Map.copyOf(outcomes);
-        activations = Map.copyOf(activations);
         rules = Map.copyOf(rules);
         formats = Map.copyOf(formats);
     }

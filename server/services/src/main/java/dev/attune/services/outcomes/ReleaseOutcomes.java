@@ -76,7 +76,7 @@ public final class ReleaseOutcomes {
         return outcomes;
     }
 
-    /** Returns the {@link #activations} of a file, without reading a release. */
+    /** Returns the times at which promotions and rollouts made releases current, by release number. Reads no release. */
     public static Map<Long, Long> readActivations(
             KeyspaceClient reads, ReadLevel level, RolloutIndexCache index, Coordinate file, Pointer pointer) {
         ReleaseOutcomes outcomes = new ReleaseOutcomes(file, pointer);
@@ -100,11 +100,6 @@ public final class ReleaseOutcomes {
         rollouts.put(release, delivery);
         if (release > 0 && stateOf(delivery.rollout()) == State.RELEASED)
             activations.put(release, delivery.rollout().times().phaseMillis());
-    }
-
-    /** Returns the times at which promotions and rollouts made releases current, by release number. Call {@link #resolve} first. */
-    public Map<Long, Long> activations() {
-        return activations;
     }
 
     private ReleaseOutcome decide(Entry release) {

@@ -3,6 +3,7 @@ package dev.attune.workflows.history;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.api.overview.HistoryPage;
+import dev.attune.model.config.Coordinate;
 import dev.attune.services.audit.AuditIndex;
 import dev.attune.services.audit.AuditScanner;
 import dev.attune.services.changes.UndoneWrites;
@@ -17,6 +18,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /**
  * Lists what changed in an environment. An index finds the writes, so those of other applications are not read. Thread-safe; blocks.
@@ -40,6 +42,32 @@ public final class HistoryService {
     public HistoryPage list(Principal caller, HistoryQuery query) {
         caller.require(List.of(Verb.READ), query.environment(), query.application(), query.file());
         return new Transactions(store).read(ReadLevel.LINEARIZABLE, view -> readPage(view, caller, query));
+    }
+
+    /** Returns the newest events before a time, of those of an application's own files that the caller may read. */
+    public TimePage<FileEvent> listEvents(
+            Principal caller, String environment, String application, long beforeMillis, int limit) {
+        caller.require(List.of(Verb.READ), environment, application, "");
+        return readEvents(
+                new HistoryQuery(environment, application, "", "", 0, Long.MAX_VALUE, limit),
+                beforeMillis,
+                file -> file.application().equals(application)
+                        && caller.rights().allows(Verb.READ, file));
+    }
+
+    /** Returns the newest events of a file, newest first. */
+    public List<FileEvent> listEvents(Principal caller, Coordinate file, int limit) {
+        caller.require(file, Verb.READ);
+        var query = new HistoryQuery(file.environment(), file.application(), file.file(), "", 0, Long.MAX_VALUE, limit);
+        return readEvents(query, Long.MAX_VALUE, file::equals).list();
+    }
+
+    private TimePage<FileEvent> readEvents(HistoryQuery query, long beforeMillis, Predicate<Coordinate> selected) {
+        return new Transactions(store).read(ReadLevel.LINEARIZABLE, view -> {
+            TimePage<FileEvent> page = new TimePage<>(beforeMillis, query.limit());
+            new FileEventReader(view, rollouts, query, selected, page).read(index);
+            return page;
+        });
     }
 
     private HistoryPage readPage(StoreView view, Principal caller, HistoryQuery query) {

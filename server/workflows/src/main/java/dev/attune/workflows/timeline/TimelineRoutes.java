@@ -1,29 +1,29 @@
 package dev.attune.workflows.timeline;
 
-import static dev.attune.api.ApiValues.emptyToNull;
-import static dev.attune.api.ApiValues.positiveOrNull;
-import static dev.attune.api.ApiValues.time;
-import static dev.attune.api.ApiValues.timeOrNull;
-
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
 import dev.attune.api.overview.TimelinePage;
+import dev.attune.api.tuning.KeyTimeline;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
-import dev.attune.services.files.FileJson;
+import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileRequests;
+import dev.attune.tuning.policy.Action;
 
-/** The HTTP route for an application's timeline. */
+/** The HTTP routes for the timelines of an application and of a key. */
 public final class TimelineRoutes implements Routes {
     private static final int PAGE_MAX = 500;
+    private static final int KEY_PAGE_MAX = 1_000;
 
     private final TimelineService timeline;
+    private final KeyTimelineService keys;
 
-    public TimelineRoutes(TimelineService timeline) {
+    public TimelineRoutes(TimelineService timeline, KeyTimelineService keys) {
         this.timeline = timeline;
+        this.keys = keys;
     }
 
     @Override
@@ -36,42 +36,41 @@ public final class TimelineRoutes implements Routes {
                 .summary("What happened to the files of an application, newest first: releases with the keys that they"
                         + " changed and the rollout, change or decision that brought them; deletions; decisions of policies that made"
                         + " none; rollouts that are in progress or went back."));
+        table.add(Route.get(
+                        "/api/v1/envs/{env}/apps/{app}/tune/timeline",
+                        Permission.READ,
+                        "keyTimeline",
+                        this::keyTimeline)
+                .needs(Verb.READ)
+                .query("key", "the key")
+                .query("file", "the file that holds it; application.yaml when absent")
+                .query("cluster", "cluster of the file; default when absent")
+                .query("limit", "most entries; 100 when absent")
+                .returns(200, KeyTimeline.class)
+                .summary("What a key was over time, by whom and why: releases by people, and decisions of policies."));
     }
 
     private Reply timeline(Request request) {
-        int limit = (int) Math.max(1, Math.min(request.queryLong("limit", 50), PAGE_MAX));
-        TimelineService.Page page = timeline.of(
-                request.principal(),
-                FileRequests.name("environment", request.path("env")),
-                FileRequests.name("application", request.path("app")),
-                request.queryTime("before", Long.MAX_VALUE),
-                limit,
-                request.responseMemory());
         return Reply.json(
                 200,
-                new TimelinePage(
-                        page.entries().stream().map(TimelineRoutes::toEntry).toList(),
-                        timeOrNull(page.beforeMillis())));
+                timeline.of(
+                        request.principal(),
+                        FileRequests.name("environment", request.path("env")),
+                        FileRequests.name("application", request.path("app")),
+                        request.queryTime("before", Long.MAX_VALUE),
+                        (int) Math.max(1, Math.min(request.queryLong("limit", 50), PAGE_MAX)),
+                        request.responseMemory()));
     }
 
-    private static TimelinePage.Entry toEntry(TimelineEntry entry) {
-        TimelineEntry.Origin by = entry.by();
-        return new TimelinePage.Entry(
-                time(entry.atMillis()),
-                entry.file().cluster(),
-                entry.file().file(),
-                entry.what(),
-                entry.author(),
-                entry.text(),
-                positiveOrNull(entry.number()),
-                entry.number() > 0 ? entry.outcome() : null,
-                FileJson.changedKeys(entry.keys()),
-                new TimelinePage.Origin(
-                        positiveOrNull(by.rollout()),
-                        emptyToNull(by.change()),
-                        by.decision() > 0 ? by.policy() : null,
-                        positiveOrNull(by.decision()),
-                        timeOrNull(by.canaryMillis()),
-                        by.emergency() ? true : null));
+    private Reply keyTimeline(Request request) {
+        String key = request.query("key").orElse("");
+        if (key.isEmpty()) throw FileRequests.invalid("key: empty (expected: a key)");
+        int limit = (int) Math.min(KEY_PAGE_MAX, request.queryLong("limit", 100));
+        Coordinate file = FileRequests.checked(() -> new Coordinate(
+                request.path("env"),
+                request.path("app"),
+                request.query("cluster").orElse(Coordinate.DEFAULT_CLUSTER),
+                request.query("file").orElse(Action.USUAL_FILE)));
+        return Reply.json(200, keys.of(request.principal(), file, key, limit));
     }
 }

@@ -1,4 +1,4 @@
-/** The timeline of all changes to an application's files. */
+/** The timelines of an application and of a key, which present the events that the history has read. */
 @NullMarked
 package dev.attune.workflows.timeline;
 

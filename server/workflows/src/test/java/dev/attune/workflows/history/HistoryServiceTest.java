@@ -271,6 +271,34 @@ final class HistoryServiceTest {
         assertThat(store.one(WriteResult.key(oldest), ReadLevel.LINEARIZABLE)).isEmpty();
     }
 
+    @Test
+    void events_includeTheReleasesThatHaveOutlivedTheirRecords_onEveryPage() {
+        for (int i = 1; i <= 150; i++)
+            put("v=" + i, new ReleaseMetadata("ada", "", 1_000L * i, ReleaseMetadata.ANY_BASE));
+        List<Long> all = LongStream.range(0, 150).mapToObj(i -> 150 - i).toList();
+        assertThat(listEventReleases()).isEqualTo(all);
+
+        trail.update(ADMIN, old -> new AuditSettings(false, 30, false));
+        trail.seal();
+        trail.trim();
+
+        assertThat(listAll("", 0)).hasSizeBetween(1, 30);
+        assertThat(listEventReleases()).isEqualTo(all);
+        assertThat(history.listEvents(ADMIN, FILE, 200))
+                .extracting(FileEvent::release)
+                .isEqualTo(all);
+    }
+
+    private List<Long> listEventReleases() {
+        List<Long> releases = new ArrayList<>();
+        for (long before = Long.MAX_VALUE; before > 0; ) {
+            TimePage<FileEvent> page = history.listEvents(ADMIN, "prod", "orders", before, 7);
+            page.list().forEach(each -> releases.add(each.release()));
+            before = page.fromMillis();
+        }
+        return releases;
+    }
+
     private ReleaseMetadata byPerson() {
         return new ReleaseMetadata("ada", "", audit.millis(), ReleaseMetadata.ANY_BASE);
     }

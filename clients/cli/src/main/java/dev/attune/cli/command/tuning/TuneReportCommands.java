@@ -37,10 +37,12 @@ final class TuneReportCommands {
         String key = "";
 
         @Option(names = "--file", paramLabel = "FILE", description = "The key's file (default: application.yaml).")
-        @Nullable String file;
+        @Nullable
+        String file;
 
         @Option(names = "--overlay", paramLabel = "NAME", description = "The overlay of the file (default: default).")
-        @Nullable String cluster;
+        @Nullable
+        String cluster;
 
         @Option(
                 names = "--limit",
@@ -72,7 +74,7 @@ final class TuneReportCommands {
                 table.row(
                         TimeFormatter.show(each.time()),
                         requireNonNullElse(value, "·"),
-                        each.what(),
+                        each.stopped() != null ? "STOPPED" : each.what(),
                         each.by(),
                         each.text());
             }
@@ -100,7 +102,8 @@ final class TuneReportCommands {
                 names = "--overlay",
                 paramLabel = "NAME",
                 description = "The overlay of the key's file (default: default).")
-        @Nullable String cluster;
+        @Nullable
+        String cluster;
 
         @Override
         public Integer call() throws IOException {

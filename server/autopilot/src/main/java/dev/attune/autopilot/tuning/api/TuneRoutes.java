@@ -6,7 +6,6 @@ import dev.attune.api.tuning.BacktestResponse;
 import dev.attune.api.tuning.DecisionActionResponse;
 import dev.attune.api.tuning.DecisionExplanation;
 import dev.attune.api.tuning.DecisionList;
-import dev.attune.api.tuning.KeyTimeline;
 import dev.attune.api.tuning.OverrideInfo;
 import dev.attune.api.tuning.PolicyInfo;
 import dev.attune.api.tuning.PolicyList;
@@ -30,7 +29,6 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.policies.ManualOverride;
 import dev.attune.services.policies.PolicyTexts;
-import dev.attune.tuning.policy.Action;
 import dev.attune.tuning.policy.PolicyReader;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -53,7 +51,6 @@ public final class TuneRoutes implements Routes {
     private final DecisionService decisions;
     private final OverrideService overrides;
     private final BacktestService backtests;
-    private final KeyTimelineService timeline;
     private final Clock clock;
 
     public TuneRoutes(
@@ -61,13 +58,11 @@ public final class TuneRoutes implements Routes {
             DecisionService decisions,
             OverrideService overrides,
             BacktestService backtests,
-            KeyTimelineService timeline,
             Clock clock) {
         this.views = views;
         this.decisions = decisions;
         this.overrides = overrides;
         this.backtests = backtests;
-        this.timeline = timeline;
         this.clock = clock;
     }
 
@@ -100,14 +95,6 @@ public final class TuneRoutes implements Routes {
                         .returns(200, DecisionExplanation.class)
                         .summary(
                                 "One decision with all that it rests on, what became of it, and whether it replays to the bit."));
-        table.add(Route.get(APPLICATION + "/timeline", Permission.READ, "keyTimeline", this::timeline)
-                .needs(Verb.READ)
-                .query("key", "the key")
-                .query("file", "the file that holds it; application.yaml when absent")
-                .query("cluster", "cluster of the file; default when absent")
-                .query("limit", "most entries; 100 when absent")
-                .returns(200, KeyTimeline.class)
-                .summary("What a key was over time, by whom and why: releases by people, and decisions of policies."));
         steps(table);
     }
 
@@ -223,15 +210,6 @@ public final class TuneRoutes implements Routes {
         PolicyQueryService.Explained found = views.explain(request.principal(), id, number(request));
         return Reply.json(
                 200, TuneJson.explained(id, found.shown(), found.replays().orElse(null)));
-    }
-
-    private Reply timeline(Request request) {
-        String key = request.query("key").orElse("");
-        if (key.isEmpty()) throw FileRequests.invalid("key: empty (expected: a key)");
-        int limit = (int) Math.min(PAGE_MAX, request.queryLong("limit", 100));
-        KeyTimeline json = timeline.of(
-                request.principal(), file(request, request.query("file").orElse(Action.USUAL_FILE)), key, limit);
-        return Reply.json(200, json);
     }
 
     private Reply pause(Request request) {

@@ -12,23 +12,13 @@ import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.TargetFile;
 import dev.attune.autopilot.tuning.state.TuneKeys;
 import dev.attune.autopilot.tuning.state.TuningSnapshot;
-import dev.attune.config.format.Documents;
-import dev.attune.config.release.FileKeys;
-import dev.attune.config.release.Pointer;
-import dev.attune.config.release.StoredRelease;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
-import dev.attune.model.config.Release;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.services.memory.NodeLimits;
-import dev.attune.services.outcomes.ReleaseOutcome;
-import dev.attune.services.outcomes.ReleaseOutcome.Deletion;
-import dev.attune.services.outcomes.ReleaseOutcomes;
-import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyCache;
 import dev.attune.services.policies.PolicySizeLimit;
@@ -37,19 +27,14 @@ import dev.attune.tuning.decision.Outcome;
 import dev.attune.tuning.decision.Replay;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads policies and their decisions for a caller, who needs read permission for both a policy's file and the file of
@@ -62,19 +47,15 @@ public final class PolicyQueryService {
     private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9][0-9.]*");
     private static final int PAGE = 200;
     private static final int DECISIONS_BYTES_MAX = 16 << 20;
-    private static final int VALUES_LENGTH_MAX = 4 << 20;
     /** The outcomes of decisions that proposed nothing, or nothing new. The last two are those of stored hill climbing decisions. */
     private static final Set<String> QUIET = Set.of(Outcome.NOTHING.name(), "WATCH", "REST");
 
     private final KeyspaceClient reads;
     private final InstanceReader instances;
     private final PolicyCache cachedPolicies;
-    private final RolloutIndexCache rollouts;
 
-    public PolicyQueryService(
-            KeyspaceClient reads, InstanceReader instances, PolicyCache cachedPolicies, RolloutIndexCache rollouts) {
+    public PolicyQueryService(KeyspaceClient reads, InstanceReader instances, PolicyCache cachedPolicies) {
         this.instances = instances;
-        this.rollouts = rollouts;
         this.reads = reads;
         this.cachedPolicies = cachedPolicies;
     }
@@ -268,81 +249,6 @@ public final class PolicyQueryService {
         } catch (RuntimeException failure) {
             return Optional.empty();
         }
-    }
-
-    /** A key in a release, or after a deletion (number 0). The value is null when the key is absent; the time is when the release became current, if ever. */
-    public record Released(
-            long number,
-            long timeMillis,
-            String kind,
-            String author,
-            String message,
-            @Nullable String value,
-            ReleaseOutcome.State outcome,
-            long replaced) {}
-
-    /** Returns a key in the newest releases of a file, in the order of their times. A write and its merged copies count once. */
-    public List<Released> released(Coordinate file, String key, long latest, int limit) {
-        KeyRange range = FileKeys.releases(file, Math.max(1, latest - limit + 1), latest + 1);
-        Optional<KeyValue> pointer = reads.one(FileKeys.pointer(file), ReadLevel.STALE);
-        if (pointer.isEmpty()) return List.of();
-        ReleaseOutcomes outcomes = new ReleaseOutcomes(file, Pointer.decode(pointer.get()));
-        Map<Long, Function<ReleaseOutcome, Stream<Released>>> read = new TreeMap<>();
-        AtomicLong length = new AtomicLong();
-        reads.each(range, limit, ReadLevel.STALE, each -> {
-            StoredRelease stored = StoredRelease.decode(each);
-            outcomes.add(stored);
-            read.put(stored.release().number(), summarize(file, key, stored, length));
-        });
-        Map<Long, ReleaseOutcome> resolved = outcomes.resolve(reads, ReadLevel.STALE, rollouts);
-        return read.entrySet().stream()
-                .filter(each ->
-                        !Objects.requireNonNull(resolved.get(each.getKey())).hidden())
-                .flatMap(each -> each.getValue().apply(Objects.requireNonNull(resolved.get(each.getKey()))))
-                .sorted(Comparator.comparingLong(Released::timeMillis))
-                .toList();
-    }
-
-    /** Keeps the value of the key but not the content, which may be large. */
-    private static Function<ReleaseOutcome, Stream<Released>> summarize(
-            Coordinate file, String key, StoredRelease stored, AtomicLong length) {
-        Release release = stored.release();
-        String value = Documents.findKeys(
-                        file.file(), stored.formatOf(file.file()), release.text(), NodeLimits.parsing())
-                .orElse(Map.of())
-                .get(key);
-        if (value != null && length.addAndGet(value.length()) > VALUES_LENGTH_MAX)
-            throw new AttuneException(
-                    ErrorCode.TOO_LARGE,
-                    "The past values of the key exceed " + VALUES_LENGTH_MAX
-                            + " characters. Use the history of the file.");
-        long number = release.number();
-        String kind = release.kind().name();
-        String author = release.author();
-        String message = release.message();
-        return outcome -> Stream.concat(
-                Stream.of(new Released(
-                        number,
-                        outcome.timeMillis(),
-                        kind,
-                        author,
-                        message,
-                        value,
-                        outcome.state(),
-                        outcome.replaced())),
-                Stream.ofNullable(outcome.deletion()).map(PolicyQueryService::toReleased));
-    }
-
-    private static Released toReleased(Deletion deletion) {
-        return new Released(
-                0,
-                deletion.timeMillis(),
-                Deletion.EVENT,
-                deletion.author(),
-                deletion.message(),
-                null,
-                ReleaseOutcome.State.RELEASED,
-                deletion.release());
     }
 
     /** Reads further decisions if they fit. Each decision repeats the value of its key several times. */

@@ -7,7 +7,7 @@ import static dev.attune.autopilot.tuning.engine.TuningFixture.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.api.tuning.PolicyMeasurements;
-import dev.attune.autopilot.tuning.api.KeyTimelineService;
+import dev.attune.autopilot.tuning.api.NewestDecisions;
 import dev.attune.autopilot.tuning.describe.PolicyDescriptionService;
 import dev.attune.config.release.GrayDraft;
 import dev.attune.config.release.ReleaseMetadata;
@@ -145,12 +145,10 @@ class ThresholdIncidentTest {
         fixture.steps(host, 30);
 
         assertThat(fixture.read().release().text().toUtf8()).contains("small", "red");
-        assertThat(new KeyTimelineService(fixture.reads, fixture.views)
-                        .of(ANA, FILE, "queue.size", 100)
-                        .entries())
-                .filteredOn(each -> each.value() != null || !each.by().equals(QUEUE.principal()))
-                .map(each -> each.what() + " " + each.value())
-                .containsExactly("NORMAL large", "TUNING small");
+        assertThat(new NewestDecisions(fixture.views).listOfKey(ANA, FILE, "queue.size", 100))
+                .as("outcomes of a manual change")
+                .filteredOn(each -> !each.by().equals(QUEUE.principal()))
+                .isEmpty();
     }
 
     @Test

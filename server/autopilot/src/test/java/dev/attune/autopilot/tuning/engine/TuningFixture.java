@@ -145,8 +145,7 @@ final class TuningFixture implements AutoCloseable {
                 cachedPolicies,
                 new TuningMetrics(),
                 clock);
-        views = new PolicyQueryService(
-                reads, services.instances(), cachedPolicies, files.pipeline().rolloutIndex());
+        views = new PolicyQueryService(reads, services.instances(), cachedPolicies);
         commands = new DecisionService(services, views);
         holds = new OverrideService(services, views, files.publisher());
         lab = new BacktestService(services, new PolicyTexts());
@@ -330,11 +329,13 @@ final class TuningFixture implements AutoCloseable {
     }
 
     /** The key's value in force. */
-    @Nullable String value() {
+    @Nullable
+    String value() {
         return value("queue.size");
     }
 
-    @Nullable String value(String key) {
+    @Nullable
+    String value(String key) {
         Map<String, String> keys = Documents.keys(FILE.file(), read().release().text());
         return keys == null ? null : keys.get(key);
     }

@@ -3,7 +3,7 @@ package dev.attune.autopilot.tuning.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.attune.autopilot.tuning.api.KeyTimelineService;
+import dev.attune.autopilot.tuning.api.NewestDecisions;
 import dev.attune.autopilot.tuning.service.PolicyQueryService;
 import dev.attune.autopilot.tuning.state.DecisionEntry;
 import dev.attune.autopilot.tuning.state.KeyChange;
@@ -217,10 +217,8 @@ class TuningHostTest {
         bed.holds.switchOff(TuningFixture.ANA, "prod", "", 0, "");
         bed.steps(host, 40);
 
-        assertThat(new KeyTimelineService(bed.reads, bed.views)
-                        .of(TuningFixture.ANA, TuningFixture.FILE, "queue.size", 30)
-                        .entries())
-                .hasSize(2);
+        assertThat(new NewestDecisions(bed.views).listOfKey(TuningFixture.ANA, TuningFixture.FILE, "queue.size", 30))
+                .hasSize(1);
     }
 
     @Test

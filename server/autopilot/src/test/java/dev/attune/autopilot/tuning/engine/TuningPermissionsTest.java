@@ -2,7 +2,6 @@ package dev.attune.autopilot.tuning.engine;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Verb;
-import dev.attune.autopilot.tuning.api.KeyTimelineService;
 import dev.attune.autopilot.tuning.describe.PolicyDescriptionService;
 import dev.attune.autopilot.tuning.service.BacktestService;
 import dev.attune.autopilot.tuning.service.DecisionService;
@@ -22,15 +21,12 @@ final class TuningPermissionsTest {
 
     // Other services call these methods after they have checked the caller.
     private final ServiceMatrix matrix = new ServiceMatrix(
-            "PolicyQueryService.decision",
-            "PolicyQueryService.decisions",
-            "PolicyQueryService.replays",
-            "PolicyQueryService.released");
+            "PolicyQueryService.decision", "PolicyQueryService.decisions", "PolicyQueryService.replays");
 
     @Test
     void everyMethod_asksForItsRights() {
         try (TuningFixture bed = new TuningFixture()) {
-            views(bed.views, new KeyTimelineService(bed.reads, bed.views));
+            views(bed.views);
             decisions(bed.commands, bed.lab);
             holds(bed.holds);
             var descriptions = new PolicyDescriptionService(bed.reads, bed.views, bed.files.policyCache());
@@ -42,7 +38,6 @@ final class TuningPermissionsTest {
 
             matrix.check(
                     PolicyQueryService.class,
-                    KeyTimelineService.class,
                     PolicyDescriptionService.class,
                     DecisionService.class,
                     BacktestService.class,
@@ -50,12 +45,11 @@ final class TuningPermissionsTest {
         }
     }
 
-    private void views(PolicyQueryService views, KeyTimelineService timeline) {
+    private void views(PolicyQueryService views) {
         matrix.row("PolicyQueryService.list/2", READ, by -> views.list(by, "prod"));
         matrix.row("PolicyQueryService.one/2", READ, by -> views.one(by, POLICY));
         matrix.row("PolicyQueryService.decisions/5", READ, by -> views.decisions(by, POLICY, 0, 10, true));
         matrix.row("PolicyQueryService.explain/3", READ, by -> views.explain(by, POLICY, 1));
-        matrix.row("KeyTimelineService.of/4", READ, by -> timeline.of(by, TuningFixture.FILE, "queue.size", 10));
     }
 
     private void decisions(DecisionService decisions, BacktestService lab) {

@@ -1,20 +1,20 @@
-package dev.attune.workflows.timeline;
+package dev.attune.workflows.history;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** Selects the newest entries before a time, and retains no others. Used by one thread at a time. */
-final class TimelinePageBuilder {
+/** Selects the newest entries before a time, and retains no others. Not thread-safe. */
+public final class TimePage<T> {
     private final long beforeMillis;
     private final int limit;
     // The entries of one millisecond stay together, so that a time is enough to request the next page.
-    private final NavigableMap<Long, List<TimelineEntry>> byTime = new TreeMap<>();
+    private final NavigableMap<Long, List<T>> byTime = new TreeMap<>();
     private int size;
     private long fromMillis;
 
-    TimelinePageBuilder(long beforeMillis, int limit) {
+    public TimePage(long beforeMillis, int limit) {
         this.beforeMillis = beforeMillis;
         this.limit = limit;
     }
@@ -24,22 +24,27 @@ final class TimelinePageBuilder {
         return millis < beforeMillis && millis >= fromMillis;
     }
 
-    void add(TimelineEntry entry) {
-        if (!covers(entry.atMillis())) return;
-        byTime.computeIfAbsent(entry.atMillis(), time -> new ArrayList<>()).add(entry);
+    public void add(long millis, T entry) {
+        if (!covers(millis)) return;
+        byTime.computeIfAbsent(millis, _ -> new ArrayList<>()).add(entry);
         size++;
         if (size - byTime.firstEntry().getValue().size() >= limit) dropBefore(byTime.firstKey() + 1);
     }
 
     /** Leaves all entries before this time to the next page. */
-    void dropBefore(long millis) {
+    public void dropBefore(long millis) {
         fromMillis = Math.max(fromMillis, millis);
         while (!byTime.isEmpty() && byTime.firstKey() < fromMillis)
             size -= byTime.pollFirstEntry().getValue().size();
     }
 
-    TimelineService.Page build() {
-        return new TimelineService.Page(
-                byTime.descendingMap().values().stream().flatMap(List::stream).toList(), fromMillis);
+    /** Returns the cursor for the next page; 0 on the last page. */
+    public long fromMillis() {
+        return fromMillis;
+    }
+
+    /** Returns the entries, newest first. */
+    public List<T> list() {
+        return byTime.descendingMap().values().stream().flatMap(List::stream).toList();
     }
 }

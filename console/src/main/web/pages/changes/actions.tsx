@@ -84,7 +84,8 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
       effect: t.emergencyEffect,
       run: (message) => releaseInEmergency(env, id, message),
     });
-  const needed = countApprovals(useEnvironment(env), files);
+  const environment = useEnvironment(env);
+  const needed = change.requiredApprovals ?? countApprovals(environment, files);
   // A canary rule takes no rollout, and an approval covers the strategy.
   const fixedPlan = change.edits.some((edit) => edit.canary) || needed > 0;
   const release = () => openDialog(<ReleaseChangeDialog {...{ env, change, files, fixedPlan }} />);

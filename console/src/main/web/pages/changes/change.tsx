@@ -48,7 +48,7 @@ export function ChangePage({ env, id }: { env: string; id: string }) {
   );
   const [shownEdits, moreEdits] = usePortion(change?.edits ?? [], 20);
   const environment = useEnvironment(env);
-  const required = countApprovals(environment, change?.edits ?? []);
+  const required = change?.requiredApprovals ?? countApprovals(environment, change?.edits ?? []);
   const needed =
     change?.state === "RELEASED" || change?.state === "RELEASING"
       ? Math.min(required, change.approvers.length)

@@ -45,7 +45,12 @@ public record ChangeDetails(
         Boolean intended,
 
         @JsonPropertyDescription("True if the last approval releases the change; otherwise absent.") @Nullable
-        Boolean releasesOnApproval) {
+        Boolean releasesOnApproval,
+
+        @JsonPropertyDescription(
+                "The approvals of the strictest application whose values it changes; absent unless it is open.")
+        @Nullable
+        Integer requiredApprovals) {
     /** How a change differs from the current values of its canary rule. Secrets are masked. */
     public record CanaryDiff(
             List<DiffResponse.Key> keys,

@@ -10,7 +10,6 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param delivery how ordinary writes reach the instances
  * @param emergencyPolicies the tuning policies, as {@code application/name}, that may turn their flag off despite
  *     approvals and freeze windows
- * @param applicationApprovals the approvals of the applications that need another number; see {@link #forApplications}
+ * @param applicationApprovals the approvals of the applications that need another number; see {@link #approvalsOf}
  * @param bake null for the defaults
  */
 public record EnvironmentSettings(
@@ -127,13 +126,14 @@ public record EnvironmentSettings(
         return delivery.protect() || bakeOrDefault().undo();
     }
 
-    /** Returns these settings with the highest number of approvals that one of the applications needs. */
-    public EnvironmentSettings forApplications(Collection<String> applications) {
-        if (applicationApprovals.isEmpty()) return this;
-        int needed = applications.stream()
-                .mapToInt(each -> applicationApprovals.getOrDefault(each, approvals))
-                .max()
-                .orElse(approvals);
+    /** Returns the approvals that a change of an application's values needs. */
+    public int approvalsOf(String application) {
+        return applicationApprovals.getOrDefault(application, approvals);
+    }
+
+    /** Returns these settings as they apply to one write, which needs this number of approvals. */
+    public EnvironmentSettings requiring(int needed) {
+        if (needed == approvals && applicationApprovals.isEmpty()) return this;
         return new EnvironmentSettings(
                 needed, freezes, keepReleases, keepDays, tuning, restart, delivery, emergencyPolicies, null, bake);
     }
@@ -183,8 +183,8 @@ public record EnvironmentSettings(
         Set<String> named = new TreeSet<>(applicationApprovals.keySet());
         named.addAll(next.applicationApprovals.keySet());
         for (String application : named) {
-            int before = applicationApprovals.getOrDefault(application, approvals);
-            int after = next.applicationApprovals.getOrDefault(application, next.approvals);
+            int before = approvalsOf(application);
+            int after = next.approvalsOf(application);
             if (after < before) relaxed.add("approvals of " + application + " lowered from " + before + " to " + after);
         }
         if (bakeOrDefault().seconds() > 0 && next.bakeOrDefault().seconds() == 0) relaxed.add("bake time turned off");

@@ -197,7 +197,7 @@ final class ServiceWiring {
                 core.cluster()::status);
         mountAuditLog(table, leader, changes, rollouts, autopilot.traffic(), tuning);
         new OverviewRoutes(new OverviewService(waiting)).mount(table);
-        new SecretRoutes(fileServices.publisher(), settings, changes).mount(table);
+        new SecretRoutes(reads, fileServices.publisher(), settings, changes).mount(table);
         return changes;
     }
 

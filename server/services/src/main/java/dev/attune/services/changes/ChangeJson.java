@@ -76,7 +76,8 @@ public final class ChangeJson {
                         ? null
                         : new ChangeDetails.CanaryDiff(canaryDiff.keys(), canaryDiff.lines(), canaryDiff.omitted()),
                 plan.intended() ? true : null,
-                plan.releasesOnApproval() ? true : null);
+                plan.releasesOnApproval() ? true : null,
+                change.state().isOpen() ? held.rules().approvals() : null);
     }
 
     /** Returns the rollout, the time and the reviewers of a request. Fails with {@code INVALID_ARGUMENT}. */

@@ -219,7 +219,7 @@ final class ChangeReleases {
         });
     }
 
-    private static List<FileEdit> items(String environment, Change change, List<Bytes> texts) {
+    static List<FileEdit> items(String environment, Change change, List<Bytes> texts) {
         List<FileEdit> items = new ArrayList<>();
         for (int i = 0; i < change.edits().size(); i++)
             items.add(toItem(

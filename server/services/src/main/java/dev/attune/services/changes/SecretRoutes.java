@@ -8,6 +8,7 @@ import dev.attune.access.Verb;
 import dev.attune.api.access.RotationResponse;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
+import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.http.ApiHeader;
 import dev.attune.http.Reply;
 import dev.attune.http.Request;
@@ -16,6 +17,9 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileRequests;
+import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.pipeline.ApprovalQuery;
+import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.publish.PublishService;
 import dev.attune.services.publish.ReencryptedFile;
 import dev.attune.services.publish.WriteOptions;
@@ -23,17 +27,21 @@ import dev.attune.services.settings.SettingsService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Encrypts an application's stored values: its secrets with a new key, or its plaintext credentials. */
 public final class SecretRoutes implements Routes {
     private final PublishService publisher;
     private final SettingsService settings;
     private final ChangeService changes;
+    private final ApprovalQuery approvals;
 
-    public SecretRoutes(PublishService publisher, SettingsService settings, ChangeService changes) {
+    public SecretRoutes(
+            KeyspaceClient store, PublishService publisher, SettingsService settings, ChangeService changes) {
         this.publisher = publisher;
         this.settings = settings;
         this.changes = changes;
+        this.approvals = new ApprovalQuery(store);
     }
 
     @Override
@@ -65,18 +73,21 @@ public final class SecretRoutes implements Routes {
         Principal caller = request.principal();
         String environment = FileRequests.name("environment", request.path("env"));
         String application = FileRequests.name("application", request.path("app"));
-        RotationResponse response = settings.environment(caller, environment)
-                                .forApplications(List.of(application))
-                                .approvals()
-                        == 0
+        EnvironmentSettings rules = settings.environment(caller, environment);
+        AtomicInteger required = new AtomicInteger(rules.approvalsOf(application));
+        // This pass also finds a missing key, or a file whose readers would lose a value, before any file is written.
+        publisher.planRotation(caller, environment, application, credentials, each -> {
+            FileEdit edit = new FileEdit.PutEncrypted(each.file(), each.base(), each.content());
+            required.accumulateAndGet(
+                    approvals.selectRules(rules, List.of(edit)).approvals(), Math::max);
+        });
+        RotationResponse response = required.get() == 0
                 ? release(caller, environment, application, credentials)
                 : submit(caller, environment, application, credentials);
         return Reply.json(200, response);
     }
 
     private RotationResponse release(Principal caller, String environment, String application, boolean credentials) {
-        // A file whose readers would lose a value is found before any is released.
-        if (credentials) publisher.planRotation(caller, environment, application, true, each -> {});
         Map<Coordinate, Long> made = publisher.rotate(
                 caller, environment, application, credentials, WriteOptions.because(describe(credentials)));
         return new RotationResponse(
@@ -88,9 +99,6 @@ public final class SecretRoutes implements Routes {
 
     private RotationResponse submit(Principal caller, String environment, String application, boolean credentials) {
         RotationSubmitter submitter = new RotationSubmitter(caller, environment, describe(credentials));
-        // The first pass finds a missing key before any change is submitted.
-        publisher.planRotation(caller, environment, application, credentials, each -> {});
-
         publisher.planRotation(caller, environment, application, credentials, submitter::add);
         submitter.flush();
         return new RotationResponse(List.of(), emptyToNull(submitter.ids));

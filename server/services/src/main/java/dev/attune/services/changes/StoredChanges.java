@@ -21,6 +21,7 @@ import dev.attune.services.files.FileRequests;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.pipeline.ApprovalQuery;
 import dev.attune.services.pipeline.ScheduleWarnings;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,17 +42,19 @@ import org.jspecify.annotations.Nullable;
 final class StoredChanges {
 
     private final KeyspaceClient reads;
+    private final ApprovalQuery approvals;
     private final Audit audit;
 
     StoredChanges(KeyspaceClient reads, Audit audit) {
         this.reads = reads;
+        this.approvals = new ApprovalQuery(reads);
         this.audit = audit;
     }
 
     /**
      * A change as it was read, with the revisions that its next write must still find.
      *
-     * @param rules the settings of the environment, with the approvals that the applications of the change need
+     * @param rules the settings of the environment, with the approvals that the change needs. For an open change, they depend on its effect now
      * @param emergency the reason to release it bypassing approvals and freezes; otherwise null
      */
     record StoredChange(
@@ -176,10 +179,12 @@ final class StoredChanges {
                 environment,
                 decoded,
                 change.modRevision(),
-                (rules == null ? EnvironmentSettings.NONE : EnvironmentSettings.decode(rules.value()))
-                        .forApplications(decoded.edits().stream()
-                                .map(ChangeEdit::application)
-                                .toList()),
+                approvals.selectRules(
+                        rules == null ? EnvironmentSettings.NONE : EnvironmentSettings.decode(rules.value()),
+                        decoded.edits().stream().map(ChangeEdit::application).toList(),
+                        () -> decoded.state().isOpen()
+                                ? ChangeReleases.items(environment, decoded, texts(environment, decoded))
+                                : List.of()),
                 rules == null ? 0 : rules.modRevision(),
                 plan == null ? ReleasePlan.NONE : Records.read(plan.value(), ReleasePlan.class),
                 null);

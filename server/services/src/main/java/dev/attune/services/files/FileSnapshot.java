@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pointer empty if the file has never existed
  * @param settings the stored settings, or those that a write is planned with
- * @param environment the settings of the environment, with the approvals that the application needs
+ * @param allRules the settings of the environment
  * @param settingsRevision the revision of the stored settings; 0 for none
  * @param requestedType null unless a Nacos client writes the file; then the type that the client names, or empty
  */
@@ -46,9 +46,14 @@ public record FileSnapshot(
         Optional<Pointer> pointer,
         FileSettings settings,
         long settingsRevision,
-        EnvironmentSettings environment,
+        EnvironmentSettings allRules,
         long environmentRevision,
         @Nullable String requestedType) {
+
+    /** Returns the settings of the environment, with the approvals that the file's own application needs. */
+    public EnvironmentSettings environment() {
+        return allRules.requiring(allRules.approvalsOf(file.application()));
+    }
 
     /** Returns whether other applications may get the file, because it is public or has the shared feature flags. */
     public boolean reachesOthers() {
@@ -77,9 +82,7 @@ public record FileSnapshot(
                 Optional.ofNullable(found.get(0)).map(Pointer::decode),
                 settings == null ? FileSettings.NONE : cache.decode(settings),
                 settings == null ? 0 : settings.modRevision(),
-                environment == null
-                        ? EnvironmentSettings.NONE
-                        : cache.environments.of(environment).forApplications(List.of(file.application())),
+                environment == null ? EnvironmentSettings.NONE : cache.environments.of(environment),
                 environment == null ? 0 : environment.modRevision(),
                 null);
     }
@@ -223,7 +226,7 @@ public record FileSnapshot(
                 Optional.of(assumed),
                 settings,
                 settingsRevision,
-                environment,
+                allRules,
                 environmentRevision,
                 requestedType);
     }
@@ -234,6 +237,6 @@ public record FileSnapshot(
 
     private FileSnapshot with(FileSettings planned, @Nullable String type) {
         return new FileSnapshot(
-                view, cache, file, pointer, planned, settingsRevision, environment, environmentRevision, type);
+                view, cache, file, pointer, planned, settingsRevision, allRules, environmentRevision, type);
     }
 }

@@ -108,7 +108,7 @@ public final class ImportGraph {
                 .collect(Collectors.toSet());
     }
 
-    private List<FileName> listImports(Coordinate file, long number) {
+    List<FileName> listImports(Coordinate file, long number) {
         return readRelease(file, number).map(each -> imports.list(file, each)).orElse(List.of());
     }
 

@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * @param keys the keys whose values would change; secrets are masked
  * @param overwrites the changed keys that somebody else has modified since the base
  * @param unresolved the placeholders without a default that no file of the application defines
- * @param rules the settings of the environment
+ * @param rules the settings of the environment, with the approvals that the release needs
  * @param policy the rollout policy that applies
  * @param rollout the rollout that is changing the file; 0 for none
  */

@@ -58,7 +58,8 @@ final class ContentPreview {
                         .summarize(keys)),
                 mask(overwrites),
                 unresolved,
-                snapshot.environment(),
+                snapshot.allRules()
+                        .requiring(ApprovalQuery.find(List.of(planned)).count()),
                 policy,
                 findRollout());
     }

@@ -1,5 +1,6 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.config.audit.WriteRecord;
 import dev.attune.config.edit.KeyEdit;
 import dev.attune.config.edit.SecretMarks;
 import dev.attune.config.layers.KeySet;
@@ -17,6 +18,7 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.imports.RequiredApprovals;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.notify.event.EmergencyRelease;
 import dev.attune.services.notify.event.Notification;
@@ -61,8 +63,9 @@ public final class ReleaseGate {
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT,
                     "An emergency release needs a reason (expected: a message, as with -m)");
+        checkReaders(plan);
         for (Plan.PlannedEdit file : plan.files()) {
-            if (file.direction() == Direction.FURTHER_BACK || file.direction() == Direction.OVERRULE)
+            if (isOldRollback(file))
                 checkOldRollback(plan.batch(), file.resolved(), file.direction() == Direction.OVERRULE);
             if (file.direction() == Direction.UNDO) checkSecretRollback(plan.batch(), file.resolved());
             for (Plan.Exposure each : file.exposures()) {
@@ -74,6 +77,37 @@ public final class ReleaseGate {
             }
         }
         return new AdmittedPlan(plan);
+    }
+
+    private static boolean isOldRollback(Plan.PlannedEdit file) {
+        return file.direction() == Direction.FURTHER_BACK || file.direction() == Direction.OVERRULE;
+    }
+
+    /** Applies the approvals of an application that gets other values, and is stricter than the owners. It must not keep a harmful write from being undone. */
+    private static void checkReaders(Plan plan) {
+        Batch batch = plan.batch();
+        if (isExempt(batch) || batch.metadata().author().equals(WriteRecord.UNDO_AUTHOR)) return;
+        List<Plan.PlannedEdit> gated = plan.files().stream()
+                .filter(each -> !each.exposures().isEmpty() || isOldRollback(each))
+                .toList();
+        if (gated.isEmpty()) return;
+        RequiredApprovals required = ApprovalQuery.find(gated);
+        RequiredApprovals.Reader reader = required.reader();
+        if (reader == null) return;
+        ResolvedEdit cause = gated.stream()
+                .map(Plan.PlannedEdit::resolved)
+                .filter(each -> each.file().equals(reader.file()))
+                .findFirst()
+                .orElse(gated.getFirst().resolved());
+        try {
+            requireOpenEnvironment(batch, cause, required.count());
+        } catch (AttuneException e) {
+            throw batch.describe(cause.file(), reader.explain(e));
+        }
+    }
+
+    private static boolean isExempt(Batch batch) {
+        return batch.clearance().isApproved() || batch.metadata().has(Exemption.EMERGENCY);
     }
 
     private void checkOldRollback(Batch batch, ResolvedEdit edit, boolean overrules) {
@@ -101,9 +135,13 @@ public final class ReleaseGate {
     }
 
     private static void requireOpenEnvironment(Batch batch, ResolvedEdit edit) {
-        if (batch.clearance().isApproved() || batch.metadata().has(Exemption.EMERGENCY)) return;
-        edit.snapshot().environment().requireNotFrozen(batch.metadata().timeMillis());
-        requireNoApprovals(batch, edit);
+        requireOpenEnvironment(batch, edit, edit.snapshot().environment().approvals());
+    }
+
+    private static void requireOpenEnvironment(Batch batch, ResolvedEdit edit, int approvals) {
+        if (isExempt(batch)) return;
+        edit.snapshot().allRules().requireNotFrozen(batch.metadata().timeMillis());
+        requireNoApprovals(batch, edit, approvals);
     }
 
     private void check(Plan plan, ResolvedEdit edit, Plan.Exposure exposure) {
@@ -123,8 +161,7 @@ public final class ReleaseGate {
         }
     }
 
-    private static void requireNoApprovals(Batch batch, ResolvedEdit edit) {
-        int approvals = edit.snapshot().environment().approvals();
+    private static void requireNoApprovals(Batch batch, ResolvedEdit edit, int approvals) {
         if (approvals > 0)
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
@@ -325,7 +362,7 @@ public final class ReleaseGate {
         /** Returns whether the write is a change that takes no other strategy now: it has approvals, is an emergency, or edits a canary rule. */
         public boolean bindsStrategy() {
             Batch batch = plan.batch();
-            if (releasesChange()) return files.get(0).environment().approvals() > 0;
+            if (releasesChange()) return ApprovalQuery.find(plan.files()).count() > 0;
             return batch.clearance() == Clearance.APPROVED
                     || (metadata().has(Exemption.EMERGENCY)
                             && batch.edits().stream().anyMatch(FileEdit.PutEncrypted.class::isInstance));

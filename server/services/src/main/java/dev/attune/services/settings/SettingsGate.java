@@ -5,6 +5,7 @@ import dev.attune.config.settings.FileSettings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.imports.RequiredApprovals;
 
 /**
  * Keeps callers who are not administrators of an environment from bypassing its approvals, freezes and policies through
@@ -17,11 +18,17 @@ final class SettingsGate {
      * Admits settings from a caller who is not an administrator of the environment. Settings that decide what clients
      * get may not change without approval. Neither may a schema.
      *
+     * @param required the approvals of the strictest application that gets the file
      * @param hasContent whether the file has a release in any overlay, or content that was submitted for approval
      * @param nameIsTaken whether another public file has the same name
      */
     static void admitSettings(
-            FileSnapshot snapshot, FileSettings wanted, boolean hasContent, boolean nameIsTaken, long nowMillis) {
+            FileSnapshot snapshot,
+            FileSettings wanted,
+            RequiredApprovals required,
+            boolean hasContent,
+            boolean nameIsTaken,
+            long nowMillis) {
         FileSettings now = snapshot.settings();
         SettingsEdit edit = new SettingsEdit(now, wanted);
         boolean dropsSchema = !now.schema().isEmpty() && !now.schema().equals(wanted.schema());
@@ -38,13 +45,14 @@ final class SettingsGate {
         boolean affectsLookup = edit.changesAlias() || (changesPublic && nameIsTaken);
         if (!affectsRelease && !affectsLookup) return;
         snapshot.environment().requireNotFrozen(nowMillis);
-        if (snapshot.environment().approvals() > 0)
-            throw new AttuneException(
-                    ErrorCode.FAILED_PRECONDITION,
-                    "environment " + snapshot.file().environment()
-                            + " requires approvals, so only its administrators may"
-                            + " replace the schema of a file, change its format, remove an environment key, change whether the file is public"
-                            + " or change its tags nacos.dataId and nacos.type");
+        if (required.count() == 0) return;
+        AttuneException refusal = new AttuneException(
+                ErrorCode.FAILED_PRECONDITION,
+                "environment " + snapshot.file().environment()
+                        + " requires approvals, so only its administrators may"
+                        + " replace the schema of a file, change its format, remove an environment key, change whether the file is public"
+                        + " or change its tags nacos.dataId and nacos.type");
+        throw required.reader() == null ? refusal : required.reader().explain(refusal);
     }
 
     /**

@@ -21,7 +21,9 @@ import dev.attune.model.kv.Operation;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.audit.SettingsDiff;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.imports.ChangedFile;
 import dev.attune.services.imports.DependencyCheck;
+import dev.attune.services.imports.RequiredApprovals;
 import dev.attune.services.keyspace.EditedValue;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
@@ -195,17 +197,25 @@ public final class SettingsService {
     private List<Compare> admit(Coordinate file, FileSettings wanted) {
         List<KeyValue> pointers =
                 reads.range(FileKeys.pointers(file.environment(), file.application()), ReadLevel.LINEARIZABLE);
-        FileSnapshot snapshot =
-                transactions.run(view -> FileSnapshot.read(view, new FileSnapshot.SettingsCache(), file));
+        return transactions.run(
+                view -> admit(FileSnapshot.read(view, new FileSnapshot.SettingsCache(), file), wanted, pointers));
+    }
+
+    private List<Compare> admit(FileSnapshot snapshot, FileSettings wanted, List<KeyValue> pointers) {
+        Coordinate file = snapshot.file();
         boolean nameIsTaken = snapshot.settings().shared() != wanted.shared() && publicFiles.isNameTaken(file);
-        boolean needsApproval =
-                snapshot.environment().approvals() > 0 && new SettingsEdit(snapshot.settings(), wanted).needsApproval();
+        boolean concernsReaders = new SettingsEdit(snapshot.settings(), wanted).needsApproval();
+        RequiredApprovals required = RequiredApprovals.find(
+                snapshot.allRules(),
+                List.of(file.application()),
+                () -> concernsReaders ? List.of(ChangedFile.ofSettings(snapshot)) : List.of());
+        boolean needsApproval = concernsReaders && required.count() > 0;
         if (pointers.stream().anyMatch(SettingsService::isCurrentPolicy))
             SettingsGate.admitSettingsUnderPolicies(snapshot, wanted);
         boolean released = pointers.stream()
                 .anyMatch(each -> FileKeys.parse(each.key()).file().file().equals(file.file()));
         boolean hasContent = !released && needsApproval ? isSubmitted(file) : released;
-        SettingsGate.admitSettings(snapshot, wanted, hasContent, nameIsTaken, audit.millis());
+        SettingsGate.admitSettings(snapshot, wanted, required, hasContent, nameIsTaken, audit.millis());
         List<Compare> compares = new ArrayList<>(snapshot.unchanged());
         if (needsApproval && !hasContent) compares.add(noChangeModifiedSince(snapshot));
         return compares;

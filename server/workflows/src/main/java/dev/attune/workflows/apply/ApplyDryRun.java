@@ -1,6 +1,7 @@
 package dev.attune.workflows.apply;
 
 import dev.attune.access.Principal;
+import dev.attune.access.Verb;
 import dev.attune.api.ApiValues;
 import dev.attune.api.apply.DesiredFile;
 import dev.attune.api.apply.DryRunResponse;
@@ -25,6 +26,7 @@ import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.keyspace.TxnWriter;
+import dev.attune.services.pipeline.ApprovalQuery;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
 import dev.attune.services.pipeline.DryRuns;
@@ -71,6 +73,7 @@ final class ApplyDryRun {
     // The names of the files whose settings change, by application.
     private final Map<String, Set<String>> reconfigured = new TreeMap<>();
 
+    private boolean releasesNow;
     private RequiredChecks checks = RequiredChecks.UNPROTECTED;
 
     ApplyDryRun(
@@ -98,7 +101,9 @@ final class ApplyDryRun {
         return checks;
     }
 
+    /** Checks the changes as the releases of this caller. One that needs no approval must pass the gate now. */
     DryRunResponse run(List<List<DesiredFile>> changes) {
+        releasesNow = true;
         releaseAll(changes);
         return new DryRunResponse(valid, problems, null, ApiValues.emptyToNull(RequestWarnings.drain()));
     }
@@ -107,7 +112,7 @@ final class ApplyDryRun {
     void releaseAll(List<List<DesiredFile>> changes) {
         EnvironmentSettings rules = settings.environment(caller, source.environment());
         preparer.findObsoleteRollouts(changes.stream().flatMap(List::stream).toList());
-        for (List<DesiredFile> each : changes) check(each, source.selectRules(rules, each));
+        for (List<DesiredFile> each : changes) check(each, rules);
         if (problems.isEmpty())
             reconfigured.forEach((application, names) -> pipeline.rules()
                     .checkSaved(caller, source.environment(), application, rule -> names.contains(rule.file())));
@@ -156,22 +161,34 @@ final class ApplyDryRun {
         return keyspace.listPuts();
     }
 
-    private void check(List<DesiredFile> change, EnvironmentSettings rules) {
-        List<PreparedFile> files = new ArrayList<>();
+    private void check(List<DesiredFile> change, EnvironmentSettings all) {
+        List<PreparedFile> prepared = new ArrayList<>();
         for (DesiredFile desired : change) {
             try {
-                PreparedFile prepared = preparer.prepareRetained(desired);
-                if (prepared.changesSettings())
-                    reconfigured
-                            .computeIfAbsent(prepared.file().application(), name -> new HashSet<>())
-                            .add(prepared.file().file());
-                files.add(prepared.storeSettings(settings, caller, rules));
+                prepared.add(preparer.prepareRetained(desired));
             } catch (RuntimeException failure) {
                 report(desired, failure);
             }
         }
+        EnvironmentSettings rules =
+                PreparedFile.selectRules(new ApprovalQuery(new KeyspaceClient(keyspace)), all, prepared);
+        boolean isDirect = releasesNow && rules.approvals() == 0;
+        if (isDirect) prepared.forEach(each -> caller.require(each.file(), Verb.RELEASE));
+
+        List<PreparedFile> files = new ArrayList<>();
+        for (PreparedFile each : prepared) {
+            try {
+                if (each.changesSettings())
+                    reconfigured
+                            .computeIfAbsent(each.file().application(), name -> new HashSet<>())
+                            .add(each.file().file());
+                files.add(each.storeSettings(settings, caller, rules));
+            } catch (RuntimeException failure) {
+                report(each.desired(), failure);
+            }
+        }
         files.forEach(each -> endRollouts(each.file()));
-        release(files);
+        release(files, isDirect ? Clearance.ROLLOUT : Clearance.FULL);
         if (files.stream().anyMatch(PreparedFile::needsChange)) addConditions(rules);
     }
 
@@ -182,13 +199,13 @@ final class ApplyDryRun {
     }
 
     /** Checks again without the invalid files, on which others may depend, and halves a change that exceeds the limits. */
-    private void release(List<PreparedFile> files) {
+    private void release(List<PreparedFile> files, Clearance clearance) {
         if (files.isEmpty()) return;
         List<FileEdit> items = files.stream()
                 .filter(PreparedFile::needsChange)
                 .map(PreparedFile::toItem)
                 .toList();
-        Batch batch = new Batch(items, metadata, Clearance.FULL);
+        Batch batch = new Batch(items, metadata, clearance);
         DryRuns.CheckedBatch result = dryRuns.checkEdits(batch);
         PlannedWrites checked = result.writes();
         List<PreparedFile> accepted = new ArrayList<>();
@@ -198,7 +215,7 @@ final class ApplyDryRun {
             else report(each.desired(), failure);
         }
         if (accepted.size() < files.size()) {
-            release(accepted);
+            release(accepted, clearance);
             return;
         }
         if (!checks.hasTest()) checks = result.checks();
@@ -208,8 +225,8 @@ final class ApplyDryRun {
         Operation.Txn txn = new Operation.Txn(checked.conditions(), writes, List.of());
         int half = files.size() / 2;
         if (half > 0 && !fits(files, txn)) {
-            release(files.subList(0, half));
-            release(files.subList(half, files.size()));
+            release(files.subList(0, half), clearance);
+            release(files.subList(half, files.size()), clearance);
             return;
         }
         Futures.await(keyspace.write(new Command.Mutate(null, txn)));

@@ -46,6 +46,7 @@ import dev.attune.services.files.PinnedValues;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.pipeline.ApprovalQuery;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DryRunVote;
 import dev.attune.services.pipeline.DryRuns;
@@ -256,12 +257,6 @@ public final class ApplyService {
     public DryRunResponse dryRun(Principal caller, SourceRef source, DryRunRequest request) {
         caller.require(List.of(Verb.EDIT), source.environment(), "", "");
         request.changes().forEach(each -> requireCount(each, Change.FILES_MAX));
-        EnvironmentSettings all = settings.environment(caller, source.environment());
-        for (List<DesiredFile> change : request.changes()) {
-            if (!request.release() || source.selectRules(all, change).approvals() > 0) continue;
-            all.requireNotFrozen(audit.millis());
-            change.forEach(each -> caller.require(source.file(each.path()), Verb.RELEASE));
-        }
         ApplyDryRun dryRun = startDryRun(caller, source, request, catchUp(source));
         return request.release() ? dryRun.run(request.changes()) : dryRun.preview(request.changes());
     }
@@ -311,8 +306,8 @@ public final class ApplyService {
                     ApiValues.orEmpty(request.from()),
                     each.file(),
                     each.effects().copiedSecrets());
-        EnvironmentSettings rules =
-                source.selectRules(settings.environment(caller, source.environment()), request.files());
+        EnvironmentSettings rules = PreparedFile.selectRules(
+                new ApprovalQuery(store), settings.environment(caller, source.environment()), prepared);
         prepared.forEach(each -> each.checkSettings(settings, caller, rules));
         boolean releasesContent = prepared.stream().anyMatch(PreparedFile::needsRelease);
         List<PreparedFile> files = prepared.stream()

@@ -25,6 +25,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.files.ParsedContents;
 import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.pipeline.ApprovalQuery;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.secrets.SecretTransfer;
 import dev.attune.services.secrets.Secrets;
@@ -171,6 +172,17 @@ record PreparedFile(
                 ? new FileEdit.Delete(file, base, false)
                 : new FileEdit.PutEncrypted(
                         file, base, content, toEdit().settings(), secrets.supplied(), null, declares);
+    }
+
+    /** Returns the settings of the environment with the approvals that a change of these files needs. */
+    static EnvironmentSettings selectRules(ApprovalQuery approvals, EnvironmentSettings all, List<PreparedFile> files) {
+        return approvals.selectRules(
+                all,
+                files.stream().map(each -> each.file.application()).toList(),
+                () -> files.stream()
+                        .filter(PreparedFile::needsChange)
+                        .map(PreparedFile::toItem)
+                        .toList());
     }
 
     ChangeEdit toEdit() {

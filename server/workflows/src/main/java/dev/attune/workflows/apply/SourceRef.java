@@ -1,14 +1,11 @@
 package dev.attune.workflows.apply;
 
-import dev.attune.api.apply.DesiredFile;
-import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.pipeline.Intent;
-import java.util.List;
 
 /** One source of one environment, and what a request says about the effect of its files. */
 public record SourceRef(String environment, String name, Intent intent) {
@@ -30,12 +27,6 @@ public record SourceRef(String environment, String name, Intent intent) {
         String[] parts = path.split("/", 3);
         if (parts.length < 3) throw FileRequests.invalid("path: too short (expected: application/cluster/file)");
         return FileRequests.checked(() -> new Coordinate(environment, parts[0], parts[1], parts[2]));
-    }
-
-    /** Returns the settings of the environment with the approvals that a change of these files needs. */
-    EnvironmentSettings selectRules(EnvironmentSettings all, List<DesiredFile> files) {
-        return all.forApplications(
-                files.stream().map(each -> file(each.path()).application()).toList());
     }
 
     /** Returns a key, or a prefix of keys, under which the source tracks its changes. */

@@ -27,6 +27,7 @@ import dev.attune.services.auth.UnknownAuthors;
 import dev.attune.services.changes.ChangeService;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.pipeline.ApprovalQuery;
 import dev.attune.services.pipeline.BatchQueries;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.FileEdit;
@@ -95,10 +96,8 @@ final class PromotionReleaser {
     }
 
     EnvironmentSettings readRules(Principal caller, PromotionPlan plan) {
-        return settings.environment(caller, plan.scope().to())
-                .forApplications(plan.puts().stream()
-                        .map(put -> put.file().application())
-                        .toList());
+        return new ApprovalQuery(store)
+                .selectRules(settings.environment(caller, plan.scope().to()), plan.puts());
     }
 
     private static boolean mayReleaseApproved(Principal caller, PromotionPlan plan) {

@@ -69,8 +69,8 @@ final class RuleCopy {
                                 .flatMap(each -> untested.getOrDefault(each, List.of()).stream())
                                 .toList());
         EnvironmentSettings next = settings.withDelivery(delivery.withGuards(copyGuards(delivery.guards())));
-        int before = settings.forApplications(List.of(application)).approvals();
-        int after = settings.forApplications(List.of(target)).approvals();
+        int before = settings.approvalsOf(application);
+        int after = settings.approvalsOf(target);
         if (before > after
                 || (before == after && settings.applicationApprovals().containsKey(application)))
             next = next.withApprovals(target, before);

@@ -63,7 +63,7 @@ record GuardInputs(TuningServices services, PolicyContext at, long nowMillis, bo
     /** Returns the effective mode. In an environment that requires approvals, automatic changes need them too. */
     Mode mode() {
         Mode mode = at.policy().spec().mode();
-        return mode == Mode.AUTO && !emergency && at.view().rules().approvals() > 0 ? Mode.APPROVE : mode;
+        return mode == Mode.AUTO && !emergency && at.approvals() > 0 ? Mode.APPROVE : mode;
     }
 
     /** Returns why the leader has not collected enough metrics yet; empty if it has. */

@@ -47,7 +47,7 @@ public final class DecisionService {
         PolicyState.Asked asked = asked(at, number);
         List<String> approvers = new ArrayList<>(asked.approvers());
         if (approvers.stream().noneMatch(each -> CallerNames.isSame(each, who))) approvers.add(who);
-        int needed = Math.max(1, at.view().rules().approvals());
+        int needed = Math.max(1, at.approvals());
         if (approvers.size() >= needed) return new Approved(approvers.size(), approvers.size(), make(at, asked, who));
         PolicyChanges changes = PolicyChanges.by(who, services, at);
         TransactionBuilder transaction = changes.begin(at.state()

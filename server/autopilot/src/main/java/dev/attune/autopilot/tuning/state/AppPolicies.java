@@ -4,9 +4,14 @@ import dev.attune.access.Principal;
 import dev.attune.access.Verb;
 import dev.attune.config.format.KeyPatterns;
 import dev.attune.config.release.Pointer;
+import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.model.config.Coordinate;
+import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.imports.ChangedFile;
+import dev.attune.services.imports.RequiredApprovals;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyCache;
 import dev.attune.services.policies.PolicySizeLimit;
@@ -16,7 +21,9 @@ import dev.attune.tuning.policy.Policy;
 import dev.attune.tuning.policy.RolloutPolicy;
 import dev.attune.tuning.policy.TuningPolicy;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -26,9 +33,15 @@ import java.util.Optional;
  * @param tuning the tuning policies, one per name
  * @param all the policies of every kind
  * @param problems describes unreadable files, duplicate names and warnings
+ * @param approvals the approvals that each tuning policy needs, by its name; empty if all applications need the same
  */
 public record AppPolicies(
-        TuningSnapshot snapshot, AppView view, List<LoadedPolicy> tuning, List<Policy> all, List<String> problems) {
+        TuningSnapshot snapshot,
+        AppView view,
+        List<LoadedPolicy> tuning,
+        List<Policy> all,
+        List<String> problems,
+        Map<String, Integer> approvals) {
     private static final String WARNING = ": warning: policy ";
 
     /** @param sources the application's files that contain or once contained policies; at least one */
@@ -40,7 +53,8 @@ public record AppPolicies(
             List<Coordinate> sources) {
         Coordinate any = sources.get(0);
         AppView view = AppView.read(reads, fleet, any.environment(), any.application(), ReadLevel.STALE);
-        AppPolicies found = new AppPolicies(snapshot, view, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        AppPolicies found = new AppPolicies(
+                snapshot, view, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new HashMap<>());
 
         for (Coordinate file : sources) {
             Optional<Pointer> pointer = view.present(file);
@@ -52,7 +66,24 @@ public record AppPolicies(
             PolicyCache.Page page = cachedPolicies.page(file, pointer.get().stable());
             found.add(file, page);
         }
+        if (!view.rules().applicationApprovals().isEmpty())
+            for (LoadedPolicy each : found.tuning)
+                found.approvals.put(each.id().name(), countApprovals(reads, view.rules(), each));
         return found;
+    }
+
+    private static int countApprovals(KeyspaceClient reads, EnvironmentSettings rules, LoadedPolicy policy) {
+        Coordinate file = policy.target();
+        return new Transactions(reads)
+                .read(
+                        ReadLevel.STALE,
+                        store -> RequiredApprovals.find(
+                                        rules,
+                                        List.of(file.application()),
+                                        () -> List.of(new ChangedFile.Key(
+                                                FileSnapshot.read(store, new FileSnapshot.SettingsCache(), file),
+                                                policy.key())))
+                                .count());
     }
 
     private void add(Coordinate file, PolicyCache.Page page) {
@@ -76,7 +107,7 @@ public record AppPolicies(
                         && caller.rights().allows(Verb.READ, each.target()))
                 .toList();
         boolean everything = caller.rights().allowsAll(Verb.READ, view.environment(), view.application());
-        return new AppPolicies(snapshot, view, seen, all, everything ? problems : List.of());
+        return new AppPolicies(snapshot, view, seen, all, everything ? problems : List.of(), approvals);
     }
 
     /** Returns a copy that shares the environment settings of another application. Freeze reasons can make them large. */
@@ -88,7 +119,7 @@ public record AppPolicies(
                 other.view.rules(),
                 view.instances(),
                 view.unknown());
-        return new AppPolicies(snapshot, shared, tuning, all, problems);
+        return new AppPolicies(snapshot, shared, tuning, all, problems, approvals);
     }
 
     /** Returns whether every policy of the application was loaded. */

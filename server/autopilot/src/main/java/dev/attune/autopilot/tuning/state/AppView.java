@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The current state of an application: its files, the settings of its environment, and its instances.
  *
  * @param pointers the pointers of its files, by their coordinates as text
+ * @param rules the settings of the environment; {@link PolicyContext#approvals} has the number for a policy
  * @param unknown the number of further instances, on unreachable nodes
  */
 public record AppView(
@@ -52,8 +53,7 @@ public record AppView(
                     Pointer.decode(each).withoutAudiences());
         EnvironmentSettings rule = settings.keyValues().isEmpty()
                 ? EnvironmentSettings.NONE
-                : EnvironmentSettings.decode(settings.keyValues().get(0).value())
-                        .forApplications(List.of(application));
+                : EnvironmentSettings.decode(settings.keyValues().get(0).value());
         return new AppView(environment, application, pointers, rule, live.value(), live.unknown());
     }
 

@@ -32,10 +32,15 @@ public record PolicyContext(AppPolicies app, LoadedPolicy policy, PolicyState st
         return app.strategyOf(policy);
     }
 
+    /** Returns the approvals of the strictest application that gets the key. */
+    public int approvals() {
+        return app.approvals().getOrDefault(policy.id().name(), view().rules().approvalsOf(view().application()));
+    }
+
     /** Returns the value that turns the policy's feature off, if approvals or a freeze hold that back and the policy may skip them. */
     public Optional<Setting> emergencyValue(long nowMillis) {
         EnvironmentSettings rules = view().rules();
-        boolean restricted = rules.approvals() > 0 || rules.freeze(nowMillis).isPresent();
+        boolean restricted = approvals() > 0 || rules.freeze(nowMillis).isPresent();
         boolean granted = rules.emergencyPolicies()
                 .contains(policy.id().application() + "/" + policy.id().name());
         return policy.spec().offValue().filter(value -> restricted && granted);

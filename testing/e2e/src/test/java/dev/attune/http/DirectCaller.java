@@ -2,7 +2,6 @@ package dev.attune.http;
 
 import dev.attune.access.Principal;
 import dev.attune.api.warnings.CodedWarning;
-import dev.attune.harness.rest.RestClient;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -29,8 +28,12 @@ public final class DirectCaller implements AutoCloseable {
         return route == null ? "" : route.operationId();
     }
 
-    /** Serves a request without headers. Throws what a listener would report as an internal error. */
-    public Result call(RouteTable routes, Principal caller, String method, URI uri, byte[] body) {
+    /**
+     * Serves a request. Throws what a listener would report as an internal error.
+     *
+     * @param accepted the codes of the accidents that it accepts, separated by commas. It has no other header
+     */
+    public Result call(RouteTable routes, Principal caller, String method, URI uri, String accepted, byte[] body) {
         RouteTable.Resolution target = routes.resolve(method, Percent.segments(uri.getRawPath()));
         Route route = target.route();
         if (route == null) return toResult(Problems.reply(ErrorCode.NOT_FOUND, "no route: " + uri));
@@ -41,7 +44,7 @@ public final class DirectCaller implements AutoCloseable {
                 caller,
                 target,
                 query,
-                name -> Optional.of(RestClient.SET_UP_WARNINGS).filter(any -> name.equals(CodedWarning.ACCEPT_HEADER)),
+                name -> Optional.of(accepted).filter(any -> name.equals(CodedWarning.ACCEPT_HEADER)),
                 Bytes.wrap(body),
                 "127.0.0.1",
                 memory,

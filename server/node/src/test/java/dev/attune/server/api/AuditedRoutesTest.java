@@ -274,6 +274,7 @@ final class AuditedRoutesTest {
             String destinations = "/api/v1/notifications/destinations";
             String channel = "/api/v1/envs/quiet/notifications/channels/hook";
             as.done("POST", destinations, "{\"destinations\":[\"" + receiver.origin() + "\"]}");
+            as.done("PUT", "/api/v1/envs/quiet", "{}");
             as.done("PUT", channel, "{\"type\":\"webhook\",\"url\":\"" + receiver.origin() + "\"}");
             as.done("POST", channel + "/test", "");
             as.done("DELETE", channel, "");

@@ -137,6 +137,7 @@ final class ChangeRolloutsTest extends OrdersOnNode {
 
     @Test
     void changeThatWasApproved_isRolledOutWhereDirectRolloutsAreRefused() throws Exception {
+        call("PUT", "/api/v1/envs/strict", "{}");
         call("PUT", "/api/v1/envs/strict/settings", "{\"approvals\":1}");
         ObjectNode body = Json.object().put("message", "checked");
         edit(body.putArray("edits"), "a.yaml", 0, "v: 1\n");

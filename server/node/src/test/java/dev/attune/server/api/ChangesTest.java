@@ -114,6 +114,7 @@ final class ChangesTest extends SharedNodeFixture {
 
     @Test
     void environmentThatAsksForApproval_takesItFromSomebodyElseOnly() throws Exception {
+        node.call("PUT", "/api/v1/envs/strict", node.administrator(), "{}");
         node.call("PUT", "/api/v1/envs/strict/settings", approver, "{\"approvals\":1}");
         assertThat(node.call("PUT", file("strict", "a.yaml"), author, "v: 1\n").statusCode())
                 .isEqualTo(412);

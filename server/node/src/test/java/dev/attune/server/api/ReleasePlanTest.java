@@ -68,6 +68,7 @@ final class ReleasePlanTest extends OrdersOnNode {
 
     @Test
     void planEditedAfterTheReview_isNotApproved() throws Exception {
+        call("PUT", "/api/v1/envs/swap", "{}");
         call("PUT", "/api/v1/envs/swap/settings", "{\"approvals\":1}");
         String changes = "/api/v1/envs/swap/changes";
         String change = changes + "/"
@@ -155,6 +156,7 @@ final class ReleasePlanTest extends OrdersOnNode {
 
     private String submit(String environment, String verbs, String fields) throws Exception {
         String base = "/api/v1/envs/" + environment;
+        call("PUT", base, "{}");
         call("PUT", base + "/settings", "{\"approvals\":1}");
         String author = createToken(verbs);
         HttpResponse<String> created = node().call("POST", base + "/changes", author, draft(fields));

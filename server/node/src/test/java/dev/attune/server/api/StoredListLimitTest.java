@@ -3,6 +3,7 @@ package dev.attune.server.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.attune.api.warnings.CodedWarning;
 import dev.attune.services.memory.NodeLimits;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -237,10 +238,14 @@ final class StoredListLimitTest extends SharedNodeFixture {
 
     private HttpResponse<String> send(String request, String body) throws Exception {
         String[] parts = request.split(" ", 2);
-        return call(
+        // Creating each environment would fill another list.
+        return node.call(
                 parts[0],
                 "/api/v1" + parts[1],
-                body.replace('\'', '"').replace("ORIGIN", "http://127.0.0.1:" + node.port()));
+                node.administrator(),
+                body.replace('\'', '"').replace("ORIGIN", "http://127.0.0.1:" + node.port()),
+                CodedWarning.ACCEPT_HEADER,
+                "unknown-environment");
     }
 
     private JsonNode ok(String request, String body) throws Exception {

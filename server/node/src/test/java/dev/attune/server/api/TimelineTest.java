@@ -109,6 +109,7 @@ final class TimelineTest extends SharedNodeFixture {
     @Test
     void keyTimeline_readsTheDeclaredFormat() throws Exception {
         String file = "declared/apps/orders/files/a.conf";
+        callEnvs("PUT", "declared", "{}");
         step("PUT", file + "/settings", "{\"format\": \"properties\"}");
         step("PUT", file, "v=1");
 

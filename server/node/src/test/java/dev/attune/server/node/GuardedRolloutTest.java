@@ -222,6 +222,7 @@ final class GuardedRolloutTest {
     @OnlyInLongRun
     @Test
     void theDefaultGuards_readTheRequestMetricThatAnApplicationNames() throws Exception {
+        call("PUT", "/api/v1/envs/prod", "{}", 200);
         String settings = "/api/v1/envs/prod/apps/named/signals/settings";
         call("PUT", settings, "{\"requests\":\"rpc_seconds\"}", 400);
         call("PUT", settings, "{\"requests\":\"rpc_seconds,result\"}", 200);

@@ -288,6 +288,7 @@ final class ProblemListTest {
 
     @Test
     void problemOfTheCluster_isSentWithoutDetails_andFailsTheDoctorOnlyFromLevel6() throws Exception {
+        call("PUT", "envs/ops", "{}");
         call(
                 "PUT",
                 "envs/ops/notifications/channels/ops",
@@ -353,6 +354,7 @@ final class ProblemListTest {
 
     @Test
     void rolloutThatPausesItself_isAProblemAtOnce_andANewChannelHearsOfIt() throws Exception {
+        call("PUT", "envs/undecided", "{}");
         call("PUT", "envs/undecided/notifications/channels/new", "{'type': 'webhook', 'url': '" + url("/new") + "'}");
         call(
                 "POST",
@@ -384,6 +386,7 @@ final class ProblemListTest {
     }
 
     private void saveChannel(String name, String path, String events) throws Exception {
+        call("PUT", "envs/chat", "{}");
         call(
                 "PUT",
                 "envs/chat/notifications/channels/" + name,

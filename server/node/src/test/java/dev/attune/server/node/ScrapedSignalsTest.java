@@ -80,6 +80,7 @@ final class ScrapedSignalsTest {
     private JsonNode call(AttuneNode node, String method, String path, String body) throws Exception {
         HttpResponse<String> answer = RestClient.of("127.0.0.1:" + node.apiPort())
                 .withToken(Files.readString(node.tokenFile()).strip())
+                .accepting("unknown-environment")
                 .send(method, "/api/v1/envs/prod/apps/orders/signals" + path, body);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         return Json.tree(Bytes.utf8(answer.body()));

@@ -12,7 +12,7 @@ final class FileRulesTest extends InMemoryServerFixture {
     @Test
     void overlayOfADataCentre_standsForTheDefaultFile() throws Exception {
         put("centres", "orders", "a.properties", "v=all\nw=1\n");
-        call("PUT", file("centres", "orders", "a.properties") + "?cluster=east", "v=east\n");
+        putAccepting("hides-keys", file("centres", "orders", "a.properties") + "?cluster=east", "v=east\n");
 
         assertThat(effective("centres", "?dataCenter=east").toString())
                 .contains("\"east\"")

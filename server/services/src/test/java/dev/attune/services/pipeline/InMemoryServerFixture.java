@@ -108,6 +108,13 @@ abstract class InMemoryServerFixture {
         return callAs(Role.ADMIN, method, path, body);
     }
 
+    /** Sends a PUT request that is an evident accident with this code, and asserts that it succeeds. */
+    final void putAccepting(String code, String path, String body) throws IOException, InterruptedException {
+        HttpResponse<String> response =
+                client.withToken(Role.ADMIN.word()).accepting(code).send("PUT", path, body);
+        assertThat(response.statusCode()).as("%s: %s", path, response.body()).isBetween(200, 299);
+    }
+
     /** Sends a request as the administrator, asserts that it succeeds, and parses the response. */
     final JsonNode callOk(String method, String path, String body) throws IOException, InterruptedException {
         HttpResponse<String> response = call(method, path, body);

@@ -405,7 +405,7 @@ final class ReleaseGateTest extends InMemoryServerFixture {
         callOk("PUT", env + user, "attune.import=shared/common.properties\n");
         callOk("PUT", env + APP + "/files/derived.properties", "size=${base}\n");
         callOk("PUT", env + APP + "/files/base.properties", "base=1\n");
-        callOk("PUT", env + shared + "/settings", "{}");
+        putAccepting("breaks-files", env + shared + "/settings", "{}");
         impose(env, "policy");
 
         for (Call write : List.of(

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -98,7 +99,10 @@ final class SpringConfigDifferentialIT {
                         Integer.toString(port),
                         folder.toString());
                 FacadeCluster centre = FacadeCluster.start(1, directory, "spring-config", "")) {
-            files.forEach((name, text) -> centre.release(name.replaceFirst("[-.].*", ""), name, text));
+            // A base file that came after those of its profiles would change their roles.
+            files.keySet().stream()
+                    .sorted(Comparator.comparingInt(String::length))
+                    .forEach(name -> centre.release(name.replaceFirst("[-.].*", ""), name, files.get(name)));
             spring.await("ready", Duration.ofSeconds(90));
 
             SoftAssertions all = new SoftAssertions();

@@ -115,6 +115,7 @@ class ConfigurationIT {
         assertThat(ok("", "application", "effective", "prod/orders")).doesNotContain("50");
         ok("", "canary", "drop", "prod/orders/app.yaml", "canary");
 
+        ok("", "environment", "create", "strict");
         ok("", "environment", "settings", "strict", "--approvals", "1");
         Path one = Files.writeString(directory.resolve("one.yaml"), "a: 1\n");
         String created = ok(
@@ -165,7 +166,7 @@ class ConfigurationIT {
                 new Terminal(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), print, print, false);
         String[] words = Stream.concat(Stream.of("--timeout", "120"), Stream.of(arguments))
                 .toArray(String[]::new);
-        exit = AttuneCli.run(InProcessCli.acceptSetUp(words), terminal, environment, directory);
+        exit = AttuneCli.run(words, terminal, environment, directory);
         return out.toString(StandardCharsets.UTF_8);
     }
 

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import dev.attune.cli.AttuneCli;
 import dev.attune.cli.output.Terminal;
 import dev.attune.harness.process.ProcessResult;
-import dev.attune.harness.rest.RestClient;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -17,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /**
  * Runs the CLI in the test's JVM, which saves the start of a JVM for each command.
@@ -33,25 +31,14 @@ public record InProcessCli(Path home, String endpoints, String token) {
 
     /** Runs a command with additional environment variables. */
     public ProcessResult runWith(Map<String, String> variables, String input, String... arguments) {
-        return runInto(new ByteArrayOutputStream(), variables, input, acceptSetUp(arguments));
-    }
-
-    /** Runs a command without accepting the {@link RestClient#SET_UP_WARNINGS}, unlike the other methods. */
-    public ProcessResult runAsTyped(String input, String... arguments) {
-        return runInto(new ByteArrayOutputStream(), Map.of(), input, arguments);
-    }
-
-    /** Returns the arguments with the option that accepts the {@link RestClient#SET_UP_WARNINGS}. */
-    public static String[] acceptSetUp(String... arguments) {
-        return Stream.concat(Stream.of("--accept-warning", RestClient.SET_UP_WARNINGS), Stream.of(arguments))
-                .toArray(String[]::new);
+        return runInto(new ByteArrayOutputStream(), variables, input, arguments);
     }
 
     /** Starts a command on a thread of its own, and returns once it has printed this text to standard error, or has ended. */
     public CompletableFuture<ProcessResult> runUntilItSays(String text, String... arguments) {
         var err = new ByteArrayOutputStream();
         var result = CompletableFuture.supplyAsync(
-                () -> runInto(err, Map.of(), "", acceptSetUp(arguments)), task -> new Thread(task, "cli").start());
+                () -> runInto(err, Map.of(), "", arguments), task -> new Thread(task, "cli").start());
         await().forever().until(() -> result.isDone() || err.toString(UTF_8).contains(text));
         return result;
     }

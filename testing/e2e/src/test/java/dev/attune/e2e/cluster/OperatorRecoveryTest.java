@@ -63,7 +63,7 @@ final class OperatorRecoveryTest {
         Map<String, String> environment =
                 Map.of("ATTUNE_ENDPOINTS", "127.0.0.1:" + port, "ATTUNE_TOKEN", token, "HOME", directory.toString());
         int exit = AttuneCli.run(
-                InProcessCli.acceptSetUp(line.split(" ", -1)),
+                line.split(" ", -1),
                 new Terminal(InputStream.nullInputStream(), out, out, false),
                 environment,
                 directory);
@@ -203,6 +203,7 @@ final class OperatorRecoveryTest {
     void suspendedApprovals_appearInTheAuditLog() throws Exception {
         AttuneNode node = start("data");
         try (node) {
+            assertThat(attune("environment create prod")).startsWith("0 ");
             for (int approvals : new int[] {2, 0})
                 assertThat(attune("environment settings prod --approvals " + approvals))
                         .startsWith("0 ");

@@ -370,6 +370,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
 
     @Test
     void requestThatItsAuthorCloses_isNotCalledRejected() throws Exception {
+        api("PUT", "envs/dropped", "{}");
         api("PUT", "envs/dropped/settings", "{\"approvals\": 1}");
         JsonNode change = api("POST", "envs/dropped/changes", """
                 {"message": "spring sale", "edits": [{"application": "shop", "file": "a.yaml", "text": "a: 1"}]}""");

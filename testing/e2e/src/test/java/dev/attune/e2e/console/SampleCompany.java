@@ -86,6 +86,7 @@ final class SampleCompany implements AutoCloseable {
     /** Creates the users, the files with some history, and the instances. */
     void populate() throws IOException, InterruptedException {
         createUsers();
+        rest.call("PUT", "/api/v1/envs/prod", "{}");
         createChannel();
         int count = 0;
         for (var team : TEAMS.entrySet())

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.attune.api.warnings.CodedWarning;
 import dev.attune.cli.output.CliJson;
 import dev.attune.client.AttuneClient;
 import dev.attune.harness.process.ProcessResult;
@@ -305,7 +304,7 @@ final class AccidentsTest extends SharedNodeFixture {
     @Test
     void renamedExtension_andRenamedEnvironment_needNoOption() throws Exception {
         put("typo/shop/app.yaml", CONTENT);
-        put("typo/shop/east/app.yaml", "pool: 7\n");
+        putHidingKeys("typo/shop/east/app.yaml", "pool: 7\n");
         write("renamed.yml", CONTENT);
 
         for (String line : List.of(
@@ -351,12 +350,12 @@ final class AccidentsTest extends SharedNodeFixture {
     }
 
     private ProcessResult run(String line) {
-        return node.cli().runAsTyped("", line.split(" ", -1));
+        return node.cli().run("", line.split(" ", -1));
     }
 
     private RestClient rest(String accepted) {
         return RestClient.of(node.cli().endpoints())
                 .withToken(node.cli().token())
-                .withHeader(CodedWarning.ACCEPT_HEADER, accepted);
+                .accepting(accepted);
     }
 }

@@ -62,6 +62,7 @@ final class ApplyTest extends SharedNodeFixture {
             assertThat(ok(author, "change release large " + id + " --wait")).contains(" released");
             assertThat(instance.getInt("k100", 0) + instance.getInt("k519", 0)).isEqualTo(4);
         }
+        ok("environment create large-copy");
         ok("environment settings large-copy --approvals 1");
         ok(author, "promote large large-copy --yes");
         String promotion = changes("large-copy", "REVIEW").get(0);
@@ -327,6 +328,7 @@ final class ApplyTest extends SharedNodeFixture {
         write("thawed/attune.json", """
                 {"files": [{"application": "a", "file": "app.yaml", "owner": "ada"}]}""");
         InProcessCli author = node.as("freezer", "publisher");
+        ok("environment create thawed");
         ok("environment settings thawed --approvals 1");
         ok(author, "apply thawed thawed");
         assertThat(ok("file settings thawed/a/app.yaml")).doesNotContain("ada");

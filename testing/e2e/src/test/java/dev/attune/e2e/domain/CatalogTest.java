@@ -113,7 +113,8 @@ final class CatalogTest extends SharedNodeFixture {
         put("lax/a/a.yaml", "a: 1\n");
         ok("tune kill-switch set lax");
         ok("environment settings lax --app-approvals b=1 --keep-days 3");
-        ok("environment settings stern --app-approvals b=2 --freeze 2100-01-01..2100-02-01");
+        ok(
+                "environment settings stern --app-approvals b=2 --freeze 2100-01-01..2100-02-01 --accept-warning unknown-environment");
 
         ok("environment rename lax stern");
 

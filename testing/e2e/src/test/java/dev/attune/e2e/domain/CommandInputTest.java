@@ -72,7 +72,7 @@ final class CommandInputTest extends SharedNodeFixture {
         assertThat(exits(3, "get spelling/orders/app.yaml nokey")).doesNotContain("Did you mean");
         assertThat(ok("instances spelling/Orders")).contains("Did you mean spelling/orders?");
         assertThat(ok("instances spelling/orders")).doesNotContain("Did you mean");
-        assertThat(ok("environment settings speling")).contains("Did you mean spelling?");
+        assertThat(exits(3, "environment settings speling")).contains("Did you mean spelling?");
 
         assertThat(ok("promote spelling speling --dry-run")).doesNotContain("created");
         assertThat(ok("release spelling --wait --put ordrs/app.yaml=" + directory.resolve("empty.yaml")))
@@ -126,8 +126,8 @@ final class CommandInputTest extends SharedNodeFixture {
 
         assertThat(ok("application variables said/app --format dotenv")).contains("C='#fff'", "N='5'");
         assertThat(ok("file import said/web local")).contains("left out conf.d");
-        assertThat(ok("list sadi")).contains("does not exist");
-        assertThat(ok("environment export sadi none.zip")).contains("does not exist");
+        assertThat(exits(3, "list sadi")).contains("There is no environment sadi");
+        assertThat(exits(3, "environment export sadi none.zip")).contains("There is no environment sadi");
     }
 
     @Test
@@ -149,6 +149,7 @@ final class CommandInputTest extends SharedNodeFixture {
         ok("file import whole/app whole");
         assertThat(ok("get whole/app/a.properties")).contains("v=new");
 
+        ok("environment create frozen");
         ok("environment settings frozen --freeze 2020-01-01T00:00:00Z..2099-01-01T00:00:00Z --reason test");
         exits(1, "file import frozen/app whole");
 

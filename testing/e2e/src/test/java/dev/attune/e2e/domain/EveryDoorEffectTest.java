@@ -348,7 +348,7 @@ final class EveryDoorEffectTest extends SharedNodeFixture {
             StringBuilder told = new StringBuilder();
             for (String step : steps.split("; ", -1)) {
                 String line = step.equals("@release") ? "change release ENV " + findOpenChange() : step;
-                var result = node.cli().runAsTyped("", expand(line).split(" ", -1));
+                var result = node.cli().run("", expand(line).split(" ", -1));
                 told.append(result.text());
                 hasFailed = result.code() != 0;
                 if (hasFailed) break;

@@ -147,9 +147,9 @@ final class FileWorkflowTest {
     }
 
     private void assertReported(String command, String problem) {
-        assertThat(cli.runAsTyped("", command.split(" ")).err()).contains(problem, "--accept-warning breaks-files");
+        assertThat(cli.run("", command.split(" ")).err()).contains(problem, "--accept-warning breaks-files");
         String option = command.contains("exact/") ? " --force" : " --accept-warning breaks-files";
-        ProcessResult result = cli.runAsTyped("", (command + option).split(" "));
+        ProcessResult result = cli.run("", (command + option).split(" "));
         assertThat(result.code()).isZero();
         assertThat(result.err()).contains("warning: ", problem);
     }
@@ -268,9 +268,9 @@ final class FileWorkflowTest {
     @Test
     void effectiveValues_areThoseOfTheEnvironmentsProfile_unlessOneIsNamed() {
         for (String environment : List.of("prod", "dev")) {
-            putStages(environment + "/shown");
             put(environment + "/shown/application-dev.yaml", "level: debug\n");
             put(environment + "/shown/application-prod.yaml", "level: error\n");
+            putStages(environment + "/shown");
             put(environment + "/shown/app-pool.yaml", "size: many\n");
         }
 

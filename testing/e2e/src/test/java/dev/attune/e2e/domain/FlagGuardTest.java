@@ -265,7 +265,7 @@ final class FlagGuardTest extends SharedNodeFixture {
                 "file delete " + file,
                 "change create " + environment + " --put shop/flags.json=none.json",
                 "apply " + environment + " git"))
-            assertThat(node.cli().runAsTyped("", door.split(" ", -1)).text())
+            assertThat(node.cli().run("", door.split(" ", -1)).text())
                     .as(door)
                     .contains("shop evaluated new-ui.", "--accept-warning flag-in-use");
         assertThat(ok("get " + file)).isEqualTo(toFile(25, 5));

@@ -149,6 +149,7 @@ final class GitTest extends SharedNodeFixture {
 
     @Test
     void rejectedChange_isNotSubmittedAgainByAWatch() throws Exception {
+        ok("environment create gated");
         ok("environment settings gated --approvals 1");
         write("gated/orders.yml", "size: 1\n");
         commit("gated", "Begin");

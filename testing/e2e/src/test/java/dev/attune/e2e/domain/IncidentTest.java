@@ -42,7 +42,7 @@ final class IncidentTest extends SharedNodeFixture {
             ok("set a/shop/a.properties " + edit);
         ok("set a/pay/a.properties size 2");
         ok("file delete a/shop/nginx.conf");
-        put("a/shop/east/a.properties", "size=9\n");
+        putHidingKeys("a/shop/east/a.properties", "size=9\n");
 
         assertThat(ok("rollback a/shop --dry-run" + to))
                 .contains(

@@ -56,7 +56,7 @@ final class ManualEditsTest extends SharedNodeFixture {
         ok("set emptied/shop/app.yaml b 2");
         write("emptied/app.yaml", "");
 
-        assertThat(node.cli().runAsTyped("", "apply", "emptied/shop", "emptied").text())
+        assertThat(node.cli().run("", "apply", "emptied/shop", "emptied").text())
                 .contains("empty-content");
         assertThat(ok("get emptied/shop/app.yaml")).isEqualTo("a: 1\nb: 2\n");
     }

@@ -65,7 +65,7 @@ final class MirrorTest extends SharedNodeFixture {
         try (NacosStandIn nacos = new NacosStandIn(false)) {
             nacos.rows.add(new Row("", "orders.yaml", "yaml", "\n"));
 
-            var result = node.cli().runAsTyped("", "apply", "emptied", nacos.start(), "--from", "nacos");
+            var result = node.cli().run("", "apply", "emptied", nacos.start(), "--from", "nacos");
 
             assertThat(result.code()).as(result.text()).isZero();
             assertThat(ok("get emptied/G/orders.yaml")).isBlank();

@@ -78,6 +78,7 @@ final class MisspelledNamesTest extends SharedNodeFixture {
 
     @Test
     void freezeInThePast_isRefused() {
+        ok("environment create winter");
         assertThat(exits(2, "environment settings winter --freeze 2020-12-24..2020-12-27"))
                 .contains("is in the past");
         assertThat(ok("environment settings winter --freeze 2100-12-24..2100-12-27"))
@@ -106,7 +107,7 @@ final class MisspelledNamesTest extends SharedNodeFixture {
     private ProcessResult run(String line) throws IOException {
         Files.deleteIfExists(directory.resolve("export.zip"));
         return node.cli()
-                .runAsTyped(
+                .run(
                         "",
                         Stream.of(line.split(" ", -1))
                                 .map(word -> word.replace("TEMPORARY", directory.toString()))

@@ -93,7 +93,7 @@ final class OverlayWritesTest extends VotingFixture {
 
     @Test
     void rotatedSecret_isEncryptedInEveryOverlay_andRemovedWhereItExists() {
-        put(overlay("east"), "password=plain\n");
+        putHidingKeys(overlay("east"), "password=plain\n");
         put(file, "password={secret}one\n");
 
         assertThat(ok("set " + file + " password hunter2 --all-overlays")).doesNotContain("Overlay");
@@ -105,7 +105,7 @@ final class OverlayWritesTest extends VotingFixture {
                 + changes(environment, "APPROVED").get(0));
         assertThat(ok("get " + overlay("east") + " password --reveal")).isEqualTo("hunter3\n");
 
-        put(overlay("west"), "size=1\n");
+        putHidingKeys(overlay("west"), "size=1\n");
         ok("unset " + file + " password --all-overlays");
         assertThat(ok("get " + overlay("east"))).doesNotContain("password");
     }

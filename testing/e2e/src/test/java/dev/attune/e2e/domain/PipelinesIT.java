@@ -102,7 +102,7 @@ final class PipelinesIT {
                 ok(line.substring("attune ".length())
                         .replace(issuer, service.url())
                         .replace("'", ""));
-        ok("environment settings prod --approvals 1");
+        ok("environment settings prod --approvals 1 --accept-warning unknown-environment");
         InProcessCli author = node.as("ann", "publisher");
         var pipeline = new ExamplePipeline(
                 service,

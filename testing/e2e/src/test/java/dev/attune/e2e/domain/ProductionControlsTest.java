@@ -95,7 +95,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
     void overlay_keepsTheSecretMarksOfTheDefaultFile() {
         put("p6/shop/a.properties", "size=1\npassword={secret}hunter2\n");
         put("p6/shop/east/a.properties", "size=2\npassword=eastern\n");
-        put("p6/shop/west/a.properties", "size=3\n");
+        putHidingKeys("p6/shop/west/a.properties", "size=3\n");
         ok("set p6/shop/west/a.properties password western");
 
         for (String overlay : List.of("east", "west")) {
@@ -143,6 +143,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
 
     @Test
     void strategyOfApply_isPartOfItsRequest() throws Exception {
+        ok("environment create p10");
         ok("environment settings p10 --approvals 1");
         write("strategy/a.properties", "size=1\n");
         ok("apply p10/shop strategy --strategy atomic");
@@ -192,6 +193,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
                     .call()
                     .getName();
         }
+        ok("environment create p12");
         ok("environment settings p12 --approvals 1");
         ok("apply s12/shop checkout/config");
         ok("promote s12/shop p12");
@@ -217,6 +219,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
         InProcessCli reviewer = node.as("reviewer16", "publisher");
         lee.ok("size=1\n", "put", "s16/direct/a.properties");
         put("s16/reviewed/a.properties", "size=1\n");
+        ok("environment create p16");
         for (String environment : List.of("s16", "p16")) ok("environment settings " + environment + " --approvals 1");
         ok(lee, "set s16/reviewed/a.properties size 2 --submit");
         String staged = changes("s16", "REVIEW").get(0);

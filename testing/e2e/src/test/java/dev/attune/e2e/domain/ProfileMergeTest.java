@@ -94,10 +94,10 @@ final class ProfileMergeTest extends SharedNodeFixture {
     }
 
     private void putProfiles(String application) {
+        put(application + "/application-dev.yaml", "level: debug\ntrace: on\n");
         put(application + "/db-dev.yaml", "url: toy\nnoise: loud\n");
         put(application + "/db-prod.yaml", "url: live\n");
         put(application + "/application.yaml", "link: to-${url}\nmode: ${noise:quiet}\nlevel: error\n");
-        put(application + "/application-dev.yaml", "level: debug\ntrace: on\n");
     }
 
     private AttuneClient connect() {

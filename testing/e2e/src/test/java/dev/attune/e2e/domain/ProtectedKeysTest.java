@@ -152,6 +152,7 @@ final class ProtectedKeysTest extends SharedNodeFixture {
 
     @Test
     void ruleWithoutATarget_isAdviceUntilItsFileArrives() {
+        ok("environment create early");
         ok("environment settings early --app-approvals later=0");
         await().atMost(Duration.ofMinutes(2))
                 .untilAsserted(

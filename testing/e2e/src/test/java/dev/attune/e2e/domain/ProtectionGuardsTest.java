@@ -76,7 +76,7 @@ final class ProtectionGuardsTest extends SharedNodeFixture {
         createOrders("refused");
 
         ProcessResult result =
-                node.cli().runAsTyped("", "environment", "protect", "refused", "--app", application, "--guard", guard);
+                node.cli().run("", "environment", "protect", "refused", "--app", application, "--guard", guard);
 
         assertThat(result.code()).isNotZero();
         assertThat(result.text()).contains(reason);

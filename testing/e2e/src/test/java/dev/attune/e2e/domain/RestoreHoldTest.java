@@ -85,6 +85,7 @@ final class RestoreHoldTest extends SharedNodeFixture {
             String url = "http://127.0.0.1:" + receiver.getAddress().getPort();
             write("hook.txt", url);
             ok("notify allow " + url);
+            ok("environment create one");
             ok("notify set one/chat --type webhook --url-file hook.txt");
             put("one/cart/a.yaml", "v: saved\npassword: '{secret}hunter'\n");
             backUpWithCancelledChange("one");

@@ -58,7 +58,7 @@ final class RoundTripTest {
         centre.ok("size: 1\n", "put", "full/orders/app.yaml");
         centre.ok("", "file", "settings", "full/orders/app.yaml", "--schema", "z.schema.json");
         centre.ok("size: 2 # kept\r\nattune.import: zshared/common.yaml\r\n", "put", "full/orders/app.yaml");
-        centre.ok("size: 3\n", "put", "full/orders/east/app.yaml");
+        centre.ok("size: 3\n", "put", "full/orders/east/app.yaml", "--accept-warning", "hides-keys");
         centre.ok("a=ü\n", "put", "full/orders/a.properties");
         centre.ok("plain text, no keys", "put", "full/orders/notes.txt");
         centre.ok("user: x\npassword: '{secret}s3cr3t'\n", "put", "full/orders/db.yaml");
@@ -94,6 +94,7 @@ final class RoundTripTest {
         centre.ok("a: 1", "put", "strict/orders/a.yaml");
         centre.ok("", "environment", "settings", "strict", "--keep-releases", "31");
         centre.ok("", "environment", "export", "strict", "strict.zip");
+        centre.ok("", "environment", "create", "own");
         centre.ok("", "environment", "settings", "own", "--keep-days", "365");
 
         assertThat(centre.ok("", "apply", "own", "strict.zip")).contains("are not applied");

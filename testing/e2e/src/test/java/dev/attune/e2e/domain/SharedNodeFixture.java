@@ -96,6 +96,11 @@ abstract class SharedNodeFixture {
         node.ok(content, "put", file);
     }
 
+    /** Stores a file that hides the keys of another, as an overlay with fewer keys does. */
+    void putHidingKeys(String file, String content) {
+        node.ok(content, "put", file, "--accept-warning", "hides-keys");
+    }
+
     /** Stores a credential unencrypted. */
     void putPlaintext(String file, String content) {
         node.ok(content, "put", file, "--plaintext");

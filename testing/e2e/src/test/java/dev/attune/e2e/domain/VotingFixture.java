@@ -32,9 +32,9 @@ abstract class VotingFixture extends SharedNodeFixture {
         environment = "e" + environments.incrementAndGet();
         file = environment + "/orders/app.properties";
         unblocked = new CountDownLatch(1);
+        put(file, "size=bad\n");
         // A busy machine must not turn a slow vote into a missing one.
         ok("environment settings " + environment + " --vote-timeout 60");
-        put(file, "size=bad\n");
         put(file, "size=1\n");
     }
 

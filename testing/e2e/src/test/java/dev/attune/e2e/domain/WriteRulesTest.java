@@ -3,12 +3,10 @@ package dev.attune.e2e.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.attune.api.warnings.CodedWarning;
 import dev.attune.client.AttuneClient;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.facades.apollo.Apollo;
 import dev.attune.facades.nacos.Nacos;
-import dev.attune.harness.rest.RestClient;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
@@ -368,7 +366,6 @@ final class WriteRulesTest extends SharedNodeFixture {
     private String sendTo(String method, String url, String body) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create(url))
                 .header("Authorization", "Bearer " + node.cli().token())
-                .header(CodedWarning.ACCEPT_HEADER, RestClient.SET_UP_WARNINGS)
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .build();
         HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());

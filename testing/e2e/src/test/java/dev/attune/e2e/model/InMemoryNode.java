@@ -105,6 +105,7 @@ final class InMemoryNode {
     private final ReportingInstances instances = new ReportingInstances(directory);
     private final DirectCaller requests;
     private boolean settles = true;
+    private String accepted = "";
     private @Nullable Consumer<String> observer;
 
     /** @param protects whether a protected environment gets canary stages; see {@link SteppedProtection} */
@@ -182,10 +183,15 @@ final class InMemoryNode {
     DirectCaller.Result call(String caller, String method, URI uri, byte[] body) {
         if (observer != null) observer.accept(DirectCaller.findOperation(routes, method, uri));
         long before = keyspace.revision();
-        DirectCaller.Result result =
-                requests.call(routes, new Principal(caller, Optional.of(Role.ADMIN), caller), method, uri, body);
+        DirectCaller.Result result = requests.call(
+                routes, new Principal(caller, Optional.of(Role.ADMIN), caller), method, uri, accepted, body);
         if (keyspace.revision() != before && settles) settle();
         return result;
+    }
+
+    /** Makes all later requests accept the accidents with these codes, separated by commas. */
+    void accept(String codes) {
+        accepted = codes;
     }
 
     /** Passes the operation id of each later request to an observer, before the request is served. */

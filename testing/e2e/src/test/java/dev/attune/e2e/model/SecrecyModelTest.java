@@ -113,6 +113,8 @@ class SecrecyModelTest {
 
         Sequence(InMemoryNode node, Path directory, int seed) {
             this.node = node;
+            // The overlay gets random keys, and so need not have all of its default file.
+            node.accept("hides-keys,empty-content");
             this.directory = directory;
             this.random = new Random(seed);
             log.add("seed " + seed);

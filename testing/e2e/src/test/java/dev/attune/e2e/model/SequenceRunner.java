@@ -46,6 +46,8 @@ final class SequenceRunner implements AutoCloseable {
         List<Step> ran = new ArrayList<>();
         try {
             InMemoryNode node = createNode();
+            // Random edits can remove every key of a content.
+            node.accept("empty-content");
             source.reset(node, steps.stream().anyMatch(step -> step.kind() == StepKind.RERUN_OLD));
             ProductDriver product = new ProductDriver(node, source);
             source.adopt();

@@ -52,6 +52,7 @@ final class SignalsIT {
         cluster = ServerCluster.prepare(1, directory.resolve("cluster")).withArguments("--metric-step-ms", "1000");
         cluster.start();
         attune = new InProcessCli(directory, cluster.endpoints().get(0), cluster.token());
+        ok("environment", "create", "prod");
         telemetry = telemetry("http://" + cluster.endpoints().get(0), cluster.token());
     }
 

@@ -175,6 +175,7 @@ public final class ServerCluster implements AutoCloseable {
 
     /** Makes an environment publish its writes without a vote of the instances. */
     public void publishImmediately(String environment) throws IOException, InterruptedException, TimeoutException {
+        rest().call("PUT", "/api/v1/envs/" + environment, "{}");
         rest().call("PUT", "/api/v1/envs/" + environment + "/settings", "{\"strategy\": \"immediate\"}");
     }
 

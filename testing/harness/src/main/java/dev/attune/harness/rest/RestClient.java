@@ -25,10 +25,6 @@ import tools.jackson.databind.ObjectMapper;
 
 /** Sends requests to one server, by default over HTTP/1.1. Immutable. */
 public final class RestClient {
-    /** The warning codes of what tests do on purpose to set up their data, such as a rule before the first file of its environment. */
-    public static final String SET_UP_WARNINGS =
-            "breaks-files,empty-content,hides-keys,similar-name,unknown-environment";
-
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient SHARED =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -45,9 +41,9 @@ public final class RestClient {
         this.timeout = timeout;
     }
 
-    /** Returns a client for a URL or a {@code host:port}, with no token and a timeout of one minute. It accepts the {@link #SET_UP_WARNINGS}. */
+    /** Returns a client for a URL or a {@code host:port}, with no token and a timeout of one minute. */
     public static RestClient of(String address) {
-        return new RestClient(SHARED, address, Map.of("Attune-Accept-Warning", SET_UP_WARNINGS), Duration.ofMinutes(1));
+        return new RestClient(SHARED, address, Map.of(), Duration.ofMinutes(1));
     }
 
     /** Returns a client for a port of the loopback interface. */
@@ -63,6 +59,11 @@ public final class RestClient {
     /** Returns a copy that sends a bearer token. An empty token changes nothing. */
     public RestClient withToken(String token) {
         return token.isEmpty() ? this : withHeader("Authorization", "Bearer " + token);
+    }
+
+    /** Returns a copy that accepts evident accidents, by their codes, separated by commas. */
+    public RestClient accepting(String codes) {
+        return withHeader("Attune-Accept-Warning", codes);
     }
 
     /** Returns a copy that sends a header. */

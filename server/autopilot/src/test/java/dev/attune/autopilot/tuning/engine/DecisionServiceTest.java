@@ -11,6 +11,9 @@ import dev.attune.autopilot.tuning.state.OutcomeEntry;
 import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.TuneKeys;
 import dev.attune.config.settings.EnvironmentSettings;
+import dev.attune.config.settings.FileSettings;
+import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import java.util.List;
 import java.util.Objects;
@@ -83,9 +86,30 @@ class DecisionServiceTest {
     @Test
     void whereChangesNeedApprovals_anAutomaticPolicyAsksForAsMany() {
         bed.put(TuningFixture.POLICIES, TuningFixture.POLICY);
-        EnvironmentSettings two = new EnvironmentSettings(2, List.of(), 0, 0);
-        bed.reads.run(new Operation.Txn(
-                List.of(), List.of(Operation.Put.of(EnvironmentSettings.key("prod"), two.encode())), List.of()));
+        store(EnvironmentSettings.key("prod"), new EnvironmentSettings(2, List.of(), 0, 0).encode());
+
+        assertNeedsTwoApprovals();
+    }
+
+    @Test
+    void whereAnImporterOfTheKeyNeedsApprovals_anAutomaticPolicyAsksForAsMany() {
+        bed.put(TuningFixture.POLICIES, TuningFixture.POLICY);
+        store(
+                FileSettings.key("prod", "orders", "application.yaml"),
+                new FileSettings(true, "", List.of(), "").encode());
+        bed.put(new Coordinate("prod", "payments", "default", "app.yaml"), "attune.import: orders/application.yaml\n");
+        store(
+                EnvironmentSettings.key("prod"),
+                EnvironmentSettings.NONE.withApprovals("payments", 2).encode());
+
+        assertNeedsTwoApprovals();
+    }
+
+    private void store(Bytes key, Bytes value) {
+        bed.reads.run(new Operation.Txn(List.of(), List.of(Operation.Put.of(key, value)), List.of()));
+    }
+
+    private void assertNeedsTwoApprovals() {
         bed.steps(host, 6);
         long decision =
                 Objects.requireNonNull(bed.state(TuningFixture.QUEUE).asked()).decision();

@@ -15,6 +15,7 @@ import dev.attune.services.keyspace.Transactions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,11 +44,11 @@ public final class ApprovalQuery {
         if (all.applicationApprovals().isEmpty()) return all;
         return all.requiring(transactions.read(
                 ReadLevel.STALE,
-                view -> RequiredApprovals.find(all, owners, () -> describe(view, edits.get()))
+                view -> RequiredApprovals.find(all, owners, () -> describeEdits(view, edits.get()))
                         .count()));
     }
 
-    private List<ChangedFile> describe(StoreView view, List<FileEdit> edits) {
+    private List<ChangedFile> describeEdits(StoreView view, List<FileEdit> edits) {
         List<ChangedFile> files = new ArrayList<>();
         for (FileEdit each : edits) {
             FileSnapshot stored = FileSnapshot.read(view, cache, each.file());
@@ -55,8 +56,8 @@ public final class ApprovalQuery {
             Bytes content = switch (edit) {
                 case FileEdit.PutEncrypted put -> put.content();
                 case FileEdit.PutCanary put -> put.content();
-                case FileEdit.ReleaseCanary release
-                when release.reviewed() != null -> release.reviewed().content();
+                case FileEdit.ReleaseCanary release ->
+                    Objects.requireNonNull(release.reviewed()).content();
                 case FileEdit.Delete _ -> null;
                 default -> throw new IllegalArgumentException("not an edit of a change: " + edit.getClass());
             };
@@ -70,10 +71,12 @@ public final class ApprovalQuery {
         return RequiredApprovals.find(
                 edits.getFirst().snapshot().allRules(),
                 edits.stream().map(each -> each.snapshot().file().application()).toList(),
-                () -> edits.stream().flatMap(each -> describe(each).stream()).toList());
+                () -> edits.stream()
+                        .flatMap(each -> describePlanned(each).stream())
+                        .toList());
     }
 
-    private static List<ChangedFile> describe(Plan.PlannedEdit planned) {
+    private static List<ChangedFile> describePlanned(Plan.PlannedEdit planned) {
         FileSnapshot stored = planned.snapshot();
         FileEdit edit = planned.resolved().edit();
         if (planned.exposures().isEmpty() && !(edit instanceof FileEdit.OfCanary))

@@ -135,7 +135,16 @@ record PromotionPlan(
     }
 
     Batch toDryRun() {
+        return toBatch(0, Clearance.FULL);
+    }
+
+    /** Returns a dry run that has no approvals, so that the gate applies the rules of this time to it. */
+    Batch toDirectWrite(long nowMillis) {
+        return toBatch(nowMillis, Clearance.ROLLOUT);
+    }
+
+    private Batch toBatch(long timeMillis, Clearance clearance) {
         return new Batch(
-                List.copyOf(puts()), new ReleaseMetadata("check", "", 0, ReleaseMetadata.ANY_BASE), Clearance.FULL);
+                List.copyOf(puts()), new ReleaseMetadata("check", "", timeMillis, ReleaseMetadata.ANY_BASE), clearance);
     }
 }

@@ -30,6 +30,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.pipeline.ApprovalQuery;
 import dev.attune.services.pipeline.BatchQueries;
 import dev.attune.services.pipeline.Delivered;
+import dev.attune.services.pipeline.DryRuns;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.rollouts.RolloutRequestReader;
@@ -52,6 +53,7 @@ final class PromotionReleaser {
     private final SettingsService settings;
     private final ChangeService changes;
     private final BatchQueries queries;
+    private final DryRuns dryRuns;
     private final Audit audit;
 
     PromotionReleaser(
@@ -64,6 +66,7 @@ final class PromotionReleaser {
         this.settings = settings;
         this.changes = changes;
         this.queries = new BatchQueries(pipeline);
+        this.dryRuns = new DryRuns(pipeline);
         this.audit = audit;
     }
 
@@ -75,12 +78,11 @@ final class PromotionReleaser {
                         "rollout: this promotion only creates a change request (expected: choose the strategy when you release the change)");
             return Delivered.atOnce(plan.toResponse("draft", create(caller, plan, request, null), null, List.of()));
         }
-        EnvironmentSettings rules = readRules(caller, plan);
-        boolean reviewed = rules.approvals() > 0;
+        boolean reviewed = readRules(caller, plan).approvals() > 0;
         boolean later = request.releaseAt() != null;
         if (!reviewed) {
             // The release checks these too, but a refusal there would leave a change request behind.
-            if (!later) rules.requireNotFrozen(audit.millis());
+            if (!later) dryRuns.checkDraft(plan.toDirectWrite(audit.millis()));
             for (FileEdit.PutEncrypted put : plan.puts()) caller.require(put.file(), Verb.RELEASE);
             if (request.rollout() != null) new RolloutRequestReader(request.rollout()).toRequest("");
         }

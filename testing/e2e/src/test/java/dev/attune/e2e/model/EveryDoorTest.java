@@ -43,7 +43,10 @@ import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Sends a refused, a harmful and a good value through every {@link Door}, and compares what happens with the manual's table of checks. */
+/**
+ * Sends a refused, a harmful and a good value through every {@link Door}, and compares what happens with the manual's table of checks. Approvals,
+ * freezes, schemas and accidents include the doors that need a socket; see {@code WriteRulesTest}, {@code EveryDoorEffectTest} and {@code AccidentsTest}.
+ */
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EveryDoorTest {

@@ -144,6 +144,7 @@ public final class SourceClient {
                         vote.forecast(),
                         vote.codedWarnings(),
                         vote.checks(),
+                        vote.noCanary(),
                         vote.guards(),
                         null)
                 : vote;

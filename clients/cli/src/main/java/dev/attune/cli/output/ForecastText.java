@@ -2,6 +2,7 @@ package dev.attune.cli.output;
 
 import dev.attune.api.ApiValues;
 import dev.attune.api.apply.VoteResponse;
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.model.rollout.ClientSentences;
@@ -28,7 +29,8 @@ public final class ForecastText {
     /** Returns the summary, one line for each key, and the warnings that are new to the log. They come last, where a long output ends. */
     public static String describe(VoteResponse vote, WarningLog log) {
         List<String> lines = new ArrayList<>(List.of(vote.summary()));
-        if (vote.checks() != null) lines.add("  checks of the protected environment: " + vote.checks());
+        if (vote.noCanary() != null) lines.add("  " + ProtectedWrites.NO_CANARY + vote.noCanary());
+        else if (vote.checks() != null) lines.add("  checks of the protected environment: " + vote.checks());
         if (vote.guards() != null)
             lines.add("  guards of the protected environment: " + String.join(", ", vote.guards()));
         describeKeys(vote).forEach((key, line) -> {

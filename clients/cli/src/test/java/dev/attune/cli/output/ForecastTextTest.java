@@ -22,7 +22,8 @@ final class ForecastTextTest {
                 .map(detail -> new VoteResponse.Key("shop", "size", "live", detail, false, 1))
                 .toList();
 
-        assertThat(ForecastText.listWarnings(new VoteResponse(VoteResponse.ACCEPTED, "", keys, null, null, null, null)))
+        assertThat(ForecastText.listWarnings(
+                        new VoteResponse(VoteResponse.ACCEPTED, "", keys, null, null, null, null, null)))
                 .extracting(CodedWarning::code)
                 .containsExactly("variable-unset", "condition-fixed", "key-not-checked", "key-removed");
     }

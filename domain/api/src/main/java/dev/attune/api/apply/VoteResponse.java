@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param forecast what each changed key would do, warnings first. Null if no vote was held
  * @param codedWarnings all warnings except those of the forecast, such as the instances and keys that it does not cover. Null for none
  * @param checks the row of the table of checks that the write would get, such as {@code canary}. Null outside protected environments
+ * @param noCanary why the test of those checks would not run. Null if it would, or if they have none
  * @param guards the names of the protection's guards that would count. Null for none
  * @param abstained true if the outcome is {@code unchecked} because all instances have abstained; otherwise null
  */
@@ -24,6 +25,7 @@ public record VoteResponse(
         @Nullable List<Key> forecast,
         @Nullable List<CodedWarning> codedWarnings,
         @Nullable String checks,
+        @Nullable String noCanary,
         @Nullable List<String> guards,
         @Nullable Boolean abstained) {
     /** The outcome if an instance has agreed and none objects. */
@@ -55,6 +57,6 @@ public record VoteResponse(
 
     /** Creates a response without a forecast. */
     public VoteResponse(String outcome, String summary) {
-        this(outcome, summary, null, null, null, null, null);
+        this(outcome, summary, null, null, null, null, null, null);
     }
 }

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -246,8 +247,13 @@ public final class FlagFile {
      * @param namedKeys the keys that the writer has named, although they may have had their values already
      */
     public boolean onlySwitchesOff(FlagFile before, List<String> namedKeys) {
+        return onlySwitchesOff(before, namedKeys, _ -> false);
+    }
+
+    /** @param mayBeNew selects the flags that the earlier content may lack */
+    public boolean onlySwitchesOff(FlagFile before, List<String> namedKeys, Predicate<String> mayBeNew) {
         if (!listOtherMembers().equals(before.listOtherMembers())
-                || flags().size() != before.flags().size()) return false;
+                || before.flags().stream().anyMatch(each -> find(each.name()).isEmpty())) return false;
         FlagKeys keys = new FlagKeys(document);
         if (!namedKeys.stream()
                 .allMatch(key -> keys.findFlag(key)
@@ -258,7 +264,10 @@ public final class FlagFile {
         for (Flag flag : flags()) {
             JsonNode old = before.document.tree().path(FLAGS).path(flag.name());
             if (old.equals(flag.definition())) continue;
-            if (!flag.isOff() || !old.path(VARIANTS).equals(flag.definition().path(VARIANTS))) return false;
+            boolean keepsVariants = old.isMissingNode()
+                    ? mayBeNew.test(flag.name())
+                    : old.path(VARIANTS).equals(flag.definition().path(VARIANTS));
+            if (!flag.isOff() || !keepsVariants) return false;
             changed = true;
         }
         return changed;

@@ -32,6 +32,7 @@ import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.DecidedWrite;
 import dev.attune.services.pipeline.Delivered;
 import dev.attune.services.pipeline.DeliveryRequest;
 import dev.attune.services.pipeline.DeliveryStatus;
@@ -297,10 +298,10 @@ final class ChangeReleases {
         held.requireReleasable(clock.millis());
         List<Bytes> texts = stored.texts(held.environment(), held.change());
         Batch batch = toBatch(held, texts, who);
-        PreparedWrite prepared = pipeline.decide(
-                        view, batch, DeliveryRequest.direct(null, held.change().id()))
-                .prepare();
-        if (batch.clearance() == Clearance.FULL && prepared.plan().findPolicy().isPresent()) return Optional.empty();
+        DecidedWrite write = pipeline.decide(
+                view, batch, DeliveryRequest.direct(null, held.change().id()));
+        if (batch.clearance() == Clearance.FULL && write.plan().findPolicy().isPresent()) return Optional.empty();
+        PreparedWrite prepared = write.prepare();
         Change next = ChangeFlow.released(held.change(), toResults(prepared.writes()));
         List<Operation> writes = new ArrayList<>();
         RolloutId rollout = prepared.writes().rollout();

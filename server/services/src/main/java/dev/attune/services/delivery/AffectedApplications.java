@@ -1,5 +1,6 @@
 package dev.attune.services.delivery;
 
+import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReadingApplication;
 import dev.attune.model.config.Coordinate;
@@ -22,6 +23,19 @@ import java.util.stream.Stream;
 
 /** Finds the applications that use the files of a write. Thread-safe; blocks. */
 record AffectedApplications(InstanceDirectory instances) {
+
+    static List<Coordinate> listFiles(List<FileSnapshot> files) {
+        return files.stream().map(FileSnapshot::file).toList();
+    }
+
+    /** Returns the scope of the instances that may get one of the files. */
+    static InstanceScope findScope(List<FileSnapshot> files) {
+        Coordinate first = files.getFirst().file();
+        for (FileSnapshot each : files)
+            if (each.reachesOthers() || !each.file().application().equals(first.application()))
+                return new InstanceScope(first.environment(), "");
+        return new InstanceScope(first.environment(), first.application());
+    }
 
     /** The owner of a file that reaches other applications counts only if it has instances. */
     SortedSet<String> listUsers(StoreView view, List<FileSnapshot> files) {

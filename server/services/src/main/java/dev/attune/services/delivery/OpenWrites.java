@@ -29,6 +29,7 @@ import dev.attune.services.keyspace.ReadLevel;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.outcomes.WriteResults;
+import dev.attune.services.pipeline.ReleaseGate;
 import dev.attune.services.rollouts.WriteEnding;
 import dev.attune.store.WatchEvents;
 import dev.attune.store.WatchSpec;
@@ -75,6 +76,14 @@ public final class OpenWrites {
 
     static Bytes toKey(String environment, long number) {
         return SystemKeys.of(ROOT + environment + "/" + number);
+    }
+
+    /** Returns the key of the open write that has locked one of the plan's files. */
+    static Optional<Bytes> findHolder(ReleaseGate.AdmittedPlan plan) {
+        return plan.listLocks().stream()
+                .filter(RolloutLock::isOfWrite)
+                .findFirst()
+                .map(lock -> toKey(plan.environment(), lock.rollout()));
     }
 
     /**

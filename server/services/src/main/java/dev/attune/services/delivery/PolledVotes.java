@@ -103,8 +103,10 @@ record PolledVotes(
         memory.requireRoom(proposal.measure());
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         if (!order.isUrgent())
-            waiting.claim(CheckedDelivery.listFiles(order.plan()), done)
-                    .ifPresent(earlier -> WriteTurns.awaitLocal(view, earlier));
+            waiting.claim(AffectedApplications.listFiles(order.plan().files()), done)
+                    .ifPresent(earlier -> {
+                        throw WriteQueue.endAttempt(view, WriteQueue.await(view, earlier, WriteQueue.TURN_MILLIS));
+                    });
         try (Poll poll = open(
                 ballot.scope(),
                 proposal,

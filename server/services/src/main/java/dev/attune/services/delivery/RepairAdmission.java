@@ -15,13 +15,13 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Decides whether a write may be the repair of an incident. An incident must open no door for other writes. Thread-safe; blocks. */
-record RepairAdmission(CanaryTurn.Parts queue, Supplier<TrafficSurvey> survey) {
+record RepairAdmission(WriteQueue queue, AffectedApplications applications, Supplier<TrafficSurvey> survey) {
 
     /** See {@link InstanceDelivery#findRepair}. */
     Optional<IncidentRepair> find(StoreView view, InstanceDelivery.Order order) {
         ReleaseGate.AdmittedPlan plan = order.plan();
         if (!mayRepair(order)) return Optional.empty();
-        CanaryTurn turn = new CanaryTurn(queue, view, order);
+        WriteTurn turn = new WriteTurn(queue, applications, view, order);
         if (turn.hasWaited()) return Optional.empty();
 
         view.beforeWaiting();
@@ -54,7 +54,7 @@ record RepairAdmission(CanaryTurn.Parts queue, Supplier<TrafficSurvey> survey) {
         Map<String, TrafficSurvey.Application> all =
                 survey.get().run(new InstanceScope(plan.environment(), "")).orElse(null);
         if (all == null) return true;
-        return queue.applications().listReaders(view, CheckedDelivery.listFiles(plan)).entrySet().stream()
+        return applications.listReaders(view, AffectedApplications.listFiles(plan.files())).entrySet().stream()
                 .filter(each -> !failing.containsKey(each.getKey()))
                 .map(each -> new ApplicationProtection(
                         all.getOrDefault(each.getKey(), TrafficSurvey.Application.ABSENT), each.getValue()))

@@ -1,31 +1,40 @@
 package dev.attune.services.delivery;
 
 import dev.attune.config.record.Records;
+import dev.attune.config.release.FilePlanner;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
+import dev.attune.services.concurrent.CallerDeadline;
 import dev.attune.services.concurrent.Futures;
+import dev.attune.services.concurrent.WaitingWrites;
 import dev.attune.services.keyspace.Keyspace;
 import dev.attune.services.keyspace.KeyspaceClient;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.store.Command;
+import dev.attune.store.WatchSpec;
 import java.security.SecureRandom;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 
 /**
- * The waiting writes of protected environments. Each has a ticket under {@code turn/ENV/ID}, and the revision that created it is its position.
- * A ticket has a lease, which every attempt of its write renews, so it expires when the writer gives up. Thread-safe; blocks.
+ * The waiting writes. One that waits for a test has a ticket under {@code turn/ENV/ID}, and the revision that created it is its position. A
+ * ticket has a lease, which every attempt of its write renews, so it expires when the writer gives up. Thread-safe; blocks.
  */
 final class WriteQueue {
+    // With a vote and its reports after it, a response still comes within the ten seconds that clients allow.
+    static final long TURN_MILLIS = 4_000;
+    // Most writes are confirmed within milliseconds, and need not be replaced.
+    private static final long URGENT_MILLIS = 1_000;
     // An attempt waits for four seconds, and the next one may first try a node that is down.
     private static final long LEASE_MILLIS = 15_000;
     private static final String ROOT = "turn/";
@@ -33,9 +42,20 @@ final class WriteQueue {
     private final Keyspace keyspace;
     private final KeyspaceClient store;
     private final LongFunction<CompletableFuture<Long>> keepAlive;
+    private final WaitingWrites waiting;
+    private final long turnMillis;
 
-    /** @param keepAlive renews a lease */
-    WriteQueue(Keyspace keyspace, LongFunction<CompletableFuture<Long>> keepAlive) {
+    /**
+     * @param keepAlive renews a lease
+     * @param turnMillis how long the attempts of one request wait in all
+     */
+    WriteQueue(
+            Keyspace keyspace,
+            LongFunction<CompletableFuture<Long>> keepAlive,
+            WaitingWrites waiting,
+            long turnMillis) {
+        this.waiting = waiting;
+        this.turnMillis = turnMillis;
         this.keyspace = keyspace;
         this.store = new KeyspaceClient(keyspace);
         this.keepAlive = keepAlive;
@@ -120,5 +140,34 @@ final class WriteQueue {
     /** Removes a ticket. If that fails, it expires. */
     void leave(Ticket ticket) {
         Futures.await(keyspace.write(new Command.RevokeLease(ticket.lease)).handle((revoked, failure) -> true));
+    }
+
+    /**
+     * Waits until a key changes. Returns false if the request's time is over first.
+     *
+     * @param urgent whether to wait only for a moment
+     */
+    boolean awaitChange(StoreView view, Bytes key, boolean urgent) {
+        view.beforeWaiting();
+        CompletableFuture<Boolean> changed = new CompletableFuture<>();
+        WatchSpec changes = new WatchSpec(KeyRange.key(key), view.revision() + 1, false, true, true, false, 0);
+        Keyspace.Watch watch = store.watch(changes, message -> {
+            changed.complete(true);
+            return true;
+        });
+        try (watch) {
+            return waiting.run(urgent, () -> await(view, changed, urgent ? URGENT_MILLIS : turnMillis));
+        }
+    }
+
+    /** Waits for an earlier write. Returns false if this time, counted from the first attempt, is over first. */
+    static boolean await(StoreView view, CompletableFuture<Boolean> earlier, long millis) {
+        long left = CallerDeadline.limit(millis - view.elapsedMillis());
+        return Futures.await(earlier.completeOnTimeout(false, left, TimeUnit.MILLISECONDS));
+    }
+
+    /** Returns what to throw after a wait: the next attempt begins if the earlier write has moved on, and otherwise the client must retry. */
+    static RuntimeException endAttempt(StoreView view, boolean hasMoved) {
+        return hasMoved ? view.outdated() : FilePlanner.refuseAsBusy();
     }
 }

@@ -1,11 +1,11 @@
 /**
- * Delivers ordinary writes: collect the instances' votes, commit one transaction, and wait for their reports.
+ * The course of a write: it waits for its turn, and is then stored, voted on, or tested on a canary.
  *
- * <p>{@link dev.attune.services.delivery.CheckedDelivery} chooses the strategy, {@code PolledVotes} holds the vote, and
- * {@code CheckedWrite} publishes. Only a write whose outcome stays open, or that restarts instances, becomes a rollout.
+ * <p>{@code CourseChooser} chooses a {@code Course} from what the {@code WriteFactsReader} finds, and {@link dev.attune.services.delivery.CheckedDelivery} carries
+ * it out. {@code PolledVotes} holds the vote, and {@code CheckedWrite} publishes. Only a write that is tested, whose outcome stays open, or that
+ * restarts instances becomes a rollout.
  *
- * <p>In a protected environment, writes wait for each other's canaries in the order of arrival: {@code CanaryTurn} decides, and {@code WriteQueue}
- * stores the order.
+ * <p>{@code WriteTurn} finds what a write is behind, and waits for it. In a protected environment, {@code WriteQueue} stores the order of arrival.
  */
 @NullMarked
 package dev.attune.services.delivery;

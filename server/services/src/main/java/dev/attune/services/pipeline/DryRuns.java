@@ -4,18 +4,18 @@ import dev.attune.api.warnings.CodedWarning;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.ReleaseMetadata;
-import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FlagSources;
-import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.text.TextFile;
 import dev.attune.rollout.plan.FileMove;
+import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.policies.PolicyRollout;
 import dev.attune.services.subscribe.ProposedWrite;
@@ -59,7 +59,7 @@ public final class DryRuns {
     /** Returns the writes of the valid edits, and the reason of each other edit. */
     public CheckedBatch checkEdits(Batch batch) {
         return transactions.run(view -> {
-            ReleaseGate.AdmittedPlan plan = pipeline.awaitTurn(view, admitter.admitValidEdits(view, batch));
+            ReleaseGate.AdmittedPlan plan = admitter.admitValidEdits(view, batch);
             PlannedWrites writes = plan.toValidWrites(0);
             if (!writes.failures().isEmpty() || plan.files().isEmpty())
                 return new CheckedBatch(writes, Optional.empty(), RequiredChecks.UNPROTECTED);
@@ -71,8 +71,10 @@ public final class DryRuns {
     /** Asks the instances about a batch, and publishes nothing. */
     public DryRunVote vote(Batch batch) {
         return transactions.run(view -> {
-            ReleaseGate.AdmittedPlan plan = pipeline.admit(view, batch);
-            return vote(plan.environment(), plan.toWrites().operations(), view.revision())
+            PreparedWrite write = pipeline.decide(view, batch, DeliveryRequest.of(DeliveryRequest.Kind.UNVOTED))
+                    .prepare();
+            ReleaseGate.AdmittedPlan plan = write.plan();
+            return vote(view, write.writes().operations(), view.revision(), plan.editsRule())
                     .withChecks(chooseChecks(plan, plan.findPolicy()));
         });
     }
@@ -83,30 +85,33 @@ public final class DryRuns {
 
     /** Asks the instances about writes that were planned at this revision and will not be committed. */
     public DryRunVote vote(String environment, List<Operation> writes, long revision) {
-        EnvironmentSettings settings = admitter.store
-                .one(EnvironmentSettings.key(environment), ReadLevel.STALE)
-                .map(each -> EnvironmentSettings.decode(each.value()))
-                .orElse(EnvironmentSettings.NONE);
+        return transactions.read(ReadLevel.atLeast(revision), view -> vote(view, writes, revision, false));
+    }
+
+    private DryRunVote vote(StoreView view, List<Operation> writes, long revision, boolean editsRule) {
+        ProposedWrite proposal = ProposedWrite.of(writes, revision);
+        List<FileSnapshot> files = proposal.listFiles().stream()
+                .map(each -> admitter.read(view, each))
+                .toList();
+        if (files.isEmpty()) return DryRunVote.NO_VOTERS;
         return pipeline.delivery
-                .voteOnDryRun(environment, writes, revision, listPrivateOwners(writes, revision))
+                .voteOnDryRun(files, proposal, revision, editsRule, listPrivateOwners(files, writes))
                 .warnOfTunedValues(admitter.declared, writes, revision)
                 .withGuards(
-                        settings.delivery(),
-                        ProposedWrite.of(writes, revision).listFiles().stream().map(Coordinate::application));
+                        files.getFirst().environment().delivery(),
+                        proposal.listFiles().stream().map(Coordinate::application));
     }
 
     /** Returns the applications with a written file that is private after these writes. The owner of a public file needs no instance. */
-    private Set<String> listPrivateOwners(List<Operation> writes, long revision) {
+    private static Set<String> listPrivateOwners(List<FileSnapshot> files, List<Operation> writes) {
         Map<Bytes, Bytes> written = new HashMap<>();
         for (Operation each : writes) if (each instanceof Operation.Put put) written.put(put.key(), put.value());
         Set<String> owners = new HashSet<>();
-        for (Coordinate file : ProposedWrite.of(writes, revision).listFiles()) {
-            Bytes key = FileSettings.key(file.environment(), file.application(), file.file());
-            boolean shared = Optional.ofNullable(written.get(key))
-                    .or(() -> admitter.store.one(key, ReadLevel.STALE).map(KeyValue::value))
-                    .filter(stored -> FileSettings.decode(stored).shared())
-                    .isPresent();
-            if (!shared && !FlagSources.isShared(file)) owners.add(file.application());
+        for (FileSnapshot each : files) {
+            Coordinate file = each.file();
+            Bytes next = written.get(FileSettings.key(file.environment(), file.application(), file.file()));
+            FileSettings settings = next == null ? each.settings() : FileSettings.decode(next);
+            if (!settings.shared() && !FlagSources.isShared(file)) owners.add(file.application());
         }
         return owners;
     }

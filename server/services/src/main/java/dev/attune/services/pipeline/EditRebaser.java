@@ -12,20 +12,42 @@ import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.memory.NodeLimits;
 import java.util.Optional;
 
-/** Moves the content of a change onto the current release of its file, if the releases since its base changed other keys. */
+/** Moves an edit that has waited onto the current release of its file, if the releases since its base changed other keys. */
 final class EditRebaser {
     private EditRebaser() {}
 
+    static boolean isOutdated(FileSnapshot snapshot, FileEdit edit) {
+        return edit.base() != ReleaseMetadata.ANY_BASE && edit.base() != snapshot.current();
+    }
+
+    /** Returns the batch of an outdated plan with current bases; empty if it conflicts. Only a batch of one file can be outdated. */
+    static Optional<Batch> rebaseWaiting(ReleaseGate.AdmittedPlan plan) {
+        Batch batch = plan.unwrap().batch();
+        return rebase(plan.files().getFirst(), batch.edits().getFirst())
+                .map(edit -> Batch.ofOne(edit, batch.metadata(), batch.clearance()));
+    }
+
     /** Returns an edit whose base is current, or empty if the edit conflicts with the current release. */
     static Optional<FileEdit> rebase(FileSnapshot snapshot, FileEdit edit) {
-        if (edit.base() == ReleaseMetadata.ANY_BASE || edit.base() == snapshot.current()) return Optional.of(edit);
+        if (!isOutdated(snapshot, edit)) return Optional.of(edit);
         if (edit.base() == 0 || snapshot.current() == 0) return Optional.empty();
         try {
-            if (edit instanceof FileEdit.PutCanary put)
-                return merge(snapshot, put.base(), snapshot.format(), put.content())
-                        .map(merged -> new FileEdit.PutCanary(
-                                put.file(), snapshot.current(), put.rule(), merged, put.servedType(), put.replaced()));
-            return edit instanceof FileEdit.PutEncrypted put ? rebaseContent(snapshot, put) : Optional.empty();
+            long current = snapshot.current();
+            return switch (edit) {
+                case FileEdit.PutCanary put ->
+                    merge(snapshot, put.base(), snapshot.format(), put.content())
+                            .map(merged -> new FileEdit.PutCanary(
+                                    put.file(), current, put.rule(), merged, put.servedType(), put.replaced()));
+                case FileEdit.Put put ->
+                    merge(snapshot, put.base(), snapshot.format(), put.content())
+                            .map(merged ->
+                                    new FileEdit.Put(put.file(), current, merged, put.format(), put.servedType()));
+                case FileEdit.EditKeys keys
+                when !wereChanged(keys.namedKeys(), snapshot, keys.base()) ->
+                    Optional.of(new FileEdit.EditKeys(keys.file(), current, keys.keys()));
+                case FileEdit.PutEncrypted put -> rebaseContent(snapshot, put);
+                default -> Optional.empty();
+            };
         } catch (AttuneException e) {
             // The base was purged, or the settings have changed too.
             if (e.code().retry() == ErrorCode.Retry.SAFE) throw e;
@@ -34,10 +56,7 @@ final class EditRebaser {
     }
 
     private static Optional<FileEdit> rebaseContent(FileSnapshot snapshot, FileEdit.PutEncrypted put) {
-        if (!put.declares().isEmpty()
-                && KeySet.ofNames(put.declares())
-                        .overlaps(snapshot.compare(
-                                snapshot.readRelease(put.base()), snapshot.readRelease(snapshot.current()))))
+        if (!put.declares().isEmpty() && wereChanged(KeySet.ofNames(put.declares()), snapshot, put.base()))
             return Optional.empty();
         return merge(snapshot, put.base(), snapshot.withSettings(put.settings()).format(), put.content())
                 .map(merged -> new FileEdit.PutEncrypted(
@@ -48,6 +67,10 @@ final class EditRebaser {
                         put.suppliedSecrets(),
                         put.reversal(),
                         put.declares()));
+    }
+
+    private static boolean wereChanged(KeySet keys, FileSnapshot snapshot, long base) {
+        return keys.overlaps(snapshot.compare(snapshot.readRelease(base), snapshot.readRelease(snapshot.current())));
     }
 
     private static Optional<Bytes> merge(FileSnapshot snapshot, long base, Format format, Bytes content) {

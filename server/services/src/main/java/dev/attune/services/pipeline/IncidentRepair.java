@@ -18,13 +18,6 @@ public record IncidentRepair(SortedMap<String, String> incidents) {
     /** The action of the audit record that names these applications, each as {@code ENV/APP}. The bake time reads it. */
     public static final String AUDIT_ACTION = "file.repair";
 
-    /** Returns the write with its audit record, and tells its author. */
-    PreparedWrite mark(PreparedWrite write, Audit audit) {
-        if (write.writes().listMoves().isEmpty()) return write;
-        PlannedWrites writes = write.writes().with(List.of(), announce(write.plan(), audit));
-        return new PreparedWrite(write.plan(), writes, write.statusWithoutVote(), write.committer());
-    }
-
     /** Tells the author of a write whose test is short how to skip it. */
     public static void noteTest(Strategy.Progressive test) {
         if (test.isShortTest())

@@ -1,14 +1,16 @@
 package dev.attune.services.pipeline;
 
+import dev.attune.config.release.RolloutLock;
 import dev.attune.config.settings.WriteStrategy;
-import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.rollout.plan.Strategy;
+import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.subscribe.ProposedWrite;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The part of a delivery that involves the instances. The {@link WritePipeline} calls it on worker threads; the methods block. */
 public interface InstanceDelivery {
@@ -18,72 +20,119 @@ public interface InstanceDelivery {
     /**
      * A plan, and how to deliver it.
      *
-     * @param change the id of the change whose edits these are; empty for none
      * @param replaced the rollouts that an urgent write ends. The plan was made as if they had ended
      * @param restarts those of the write that it undoes. If none are requested, the environment decides
-     * @param isRepair whether the write comes during an incident
+     * @param repair null unless the write comes during an incident
      */
     record Order(
             ReleaseGate.AdmittedPlan plan,
+            DeliveryRequest request,
             WriteStrategy strategy,
-            String change,
             Set<Long> replaced,
             RestartPlan restarts,
             RequiredChecks checks,
-            boolean isRepair) {
-        /** Returns whether the write waits for no other write. */
+            @Nullable IncidentRepair repair) {
+        /** Returns the id of the change whose edits these are; empty for none. */
+        public String change() {
+            return request.change();
+        }
+
+        public boolean isProtected() {
+            return plan.files().getFirst().environment().delivery().protect();
+        }
+
+        public boolean isRepair() {
+            return repair != null;
+        }
+
+        /** Returns whether the write skips the queue. */
         public boolean isUrgent() {
-            if (isRepair || plan.isUrgent() || strategy == WriteStrategy.IMMEDIATE) return true;
+            if (isRepair() || plan.isUrgent() || strategy == WriteStrategy.IMMEDIATE) return true;
             // An edit of a canary rule needs its file for itself, so it would end the tests of other keys too.
             return checks.isUrgent() && !plan.editsRule();
         }
 
-        public Order asRepair() {
+        /** Returns whether the write also ends the open writes of its keys, instead of waiting for them. */
+        public boolean overtakes() {
+            return request.kind() == DeliveryRequest.Kind.DIRECT && isUrgent();
+        }
+
+        /** Returns whether the caller stores a rollout for the write. */
+        public boolean isRollout() {
+            return request.kind() == DeliveryRequest.Kind.ROLLOUT || request.handlesRollouts();
+        }
+
+        /** Returns whether that rollout is queued behind others, so that its writer need not wait. */
+        public boolean isQueuedRollout() {
+            return request.handlesRollouts() && !plan.findRunningRollouts().isEmpty();
+        }
+
+        /** Returns whether an edit names a base release that is no longer current. */
+        public boolean isOutdated() {
+            return plan.unwrap().files().stream()
+                    .anyMatch(each -> EditRebaser.isOutdated(
+                            each.snapshot(), each.resolved().edit()));
+        }
+
+        /** Returns the locks on the files of the write, whichever keys they are for, without those that it ends. */
+        public List<RolloutLock> listOtherLocks() {
+            return plan.files().stream()
+                    .flatMap(each -> each.pointer().stream())
+                    .flatMap(pointer -> pointer.locks().stream())
+                    .filter(lock -> !replaced.contains(lock.rollout()))
+                    .toList();
+        }
+
+        Order asRepair(Optional<IncidentRepair> found) {
+            if (found.isEmpty()) return this;
             RequiredChecks shorter = checks.hasTest() ? RequiredChecks.INCIDENT : checks;
-            return new Order(plan, strategy, change, replaced, restarts, shorter, true);
+            return new Order(plan, request, strategy, replaced, restarts, shorter, found.get());
         }
     }
 
-    /** Returns the rollouts that lock a file of the plan and only deliver an ordinary write. An urgent write replaces them. */
-    default Set<Long> findWritesInFlight(StoreView view, ReleaseGate.AdmittedPlan plan) {
-        return Set.of();
+    /** Stores a rollout, which holds the vote itself. */
+    @FunctionalInterface
+    interface RolloutStarter<T> {
+        /** @param test the strategy of the test on a canary, unless the write gets none */
+        T start(Order order, Optional<Strategy.Progressive> test);
     }
 
     /**
-     * If the outcome of an ordinary write to one of the files is open, waits for it and ends the attempt. Fails with {@code OVERLOADED} after
-     * a few seconds.
+     * Returns the rollouts that lock a file of the plan and only deliver an ordinary write. If a checked write has such a lock, it gets a moment
+     * to end, and is then handed over to a rollout, which ends the attempt. So a caller that does not wait has to deal only with rollouts.
      */
-    default void awaitTurn(StoreView view, ReleaseGate.AdmittedPlan plan) {}
+    default Set<Long> collectWritesInFlight(StoreView view, ReleaseGate.AdmittedPlan plan) {
+        return Set.of();
+    }
 
-    /**
-     * If a checked write has locked one of the files, gives it a moment to end, hands it over to a rollout, and ends the attempt. A caller
-     * that does not wait for its turn then has to deal only with rollouts.
-     */
-    default void handOverOpenWrite(StoreView view, ReleaseGate.AdmittedPlan plan) {}
+    /** Returns whether an earlier attempt has put the write into the queue. */
+    default boolean isInQueue(StoreView view, Order order) {
+        return false;
+    }
 
     /** Returns the incident that a write of a protected environment may repair. It asks the leader. */
     default Optional<IncidentRepair> findRepair(StoreView view, Order order) {
         return Optional.empty();
     }
 
-    /** Returns the writes of an order, and how to commit them. Writes nothing. */
+    /** Returns the writes of an order when its turn has come, and how to commit them. A wait ends the attempt. */
     default PreparedWrite prepare(StoreView view, Order order) {
         return new PreparedWrite(order.plan(), order.plan().toWrites(), DeliveryStatus.NONE);
     }
 
-    /**
-     * Starts a rollout when its turn has come, as {@link #prepare} delivers a write. The rollout holds the vote itself.
-     *
-     * @param queued whether the rollout waits for other rollouts of its files, so that its writer need not
-     * @param start stores the rollout. It gets the strategy of the test on a canary, unless the write gets none
-     */
-    default <T> T startInTurn(
-            StoreView view, Order order, boolean queued, Function<Optional<Strategy.Progressive>, T> start) {
-        return start.apply(Optional.empty());
+    /** Works like {@link #prepare}, for an order whose caller stores its rollout. */
+    default <T> T startRollout(StoreView view, Order order, RolloutStarter<T> starter) {
+        return starter.start(order, Optional.empty());
     }
 
-    /** Asks the instances about writes that were planned at this revision and will not be committed. Warns if an expected application has no vote. */
-    default DryRunVote voteOnDryRun(String environment, List<Operation> writes, long revision, Set<String> expected) {
+    /**
+     * Asks the instances about writes that will not be committed, and finds out whether they could be tested.
+     *
+     * @param files the stored state of the written files
+     * @param expected the applications that get a warning if they have no vote
+     */
+    default DryRunVote voteOnDryRun(
+            List<FileSnapshot> files, ProposedWrite proposal, long revision, boolean editsRule, Set<String> expected) {
         return DryRunVote.NO_VOTERS;
     }
 }

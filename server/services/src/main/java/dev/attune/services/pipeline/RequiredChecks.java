@@ -5,18 +5,24 @@ import dev.attune.config.flags.FlagFile;
 import dev.attune.config.flags.FlagFileValidator;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.KeyPatterns;
+import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.release.Exemption;
 import dev.attune.config.release.GrayRule;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.WriteStrategy;
+import dev.attune.model.Bytes;
 import dev.attune.model.config.ReleaseKind;
+import dev.attune.model.kv.KeyRange;
 import dev.attune.services.concurrent.CallerDeadline;
 import dev.attune.services.files.FileSnapshot;
+import dev.attune.services.flags.EvaluatedFlags;
+import dev.attune.services.memory.NodeLimits;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The checks that a write must get. They follow from its environment, its keys and what its writer has declared, and never from the command or
@@ -113,17 +119,37 @@ public enum RequiredChecks {
     private static boolean switchesFlagsOff(ResolvedEdit edit) {
         if (!edit.file().file().equals(FlagFileValidator.FILE) || edit.edit() instanceof FileEdit.OfCanary)
             return false;
-        WrittenKeys keys = findKeys(edit).orElse(null);
-        if (keys == null) return false;
         FileSnapshot file = edit.snapshot();
-        Optional<FlagFile> before = FlagFile.of(file.parse(file.readRelease(file.current())));
-        if (before.isEmpty()) return keys.setsOnly(OFF);
+        // The write would end the test of another one that is creating the file.
+        if (file.current() == 0
+                && file.pointer().filter(each -> !each.locks().isEmpty()).isPresent()) return false;
+        Optional<FlagFile> before = file.current() == 0
+                ? Optional.of(FlagFile.parse(Bytes.EMPTY, NodeLimits.parsing()))
+                : FlagFile.of(file.parse(file.readRelease(file.current())));
+        if (before.isEmpty())
+            return findKeys(edit).filter(keys -> keys.setsOnly(OFF)).isPresent();
         List<KeyEdit> named = edit.edit() instanceof FileEdit.EditKeys own ? own.keys() : List.of();
         return edit.newContent()
                 .flatMap(next -> FlagFile.of(next.parse()))
                 .filter(next -> next.onlySwitchesOff(
-                        before.get(), named.stream().map(KeyEdit::key).toList()))
+                        before.get(),
+                        named.stream().map(KeyEdit::key).toList(),
+                        flag -> !listRequestedFlags(file).contains(flag)))
                 .isPresent();
+    }
+
+    /** Returns the flags that the readers of a file have asked for. One that is missing has the default in their code, which may be on. */
+    private static Set<?> listRequestedFlags(FileSnapshot file) {
+        KeyRange uses = EvaluatedFlags.ofReaders(
+                new InstanceScope(file.file().environment(), file.file().application()));
+        return file.view()
+                .computeOnce(
+                        uses,
+                        Set.class,
+                        () -> file.view().range(uses).stream()
+                                .flatMap(each -> EvaluatedFlags.decode(each).entries().stream())
+                                .map(EvaluatedFlags.Entry::flag)
+                                .collect(Collectors.toSet()));
     }
 
     private static boolean isListed(ResolvedEdit edit, DeliveryDefaults environment) {

@@ -14,6 +14,7 @@ import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.keyspace.Transactions;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.DeliveryRequest;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.QueuedEdits;
@@ -57,7 +58,11 @@ final class QueuedStart {
     private Planned planReleases(StoreView view, List<FileEdit> edits, RolloutRecord next) {
         ReleaseMetadata metadata = new ReleaseMetadata(
                 next.plan().author(), next.plan().message(), next.times().phaseMillis(), ReleaseMetadata.ANY_BASE);
-        PlannedWrites writes = pipeline.admitDuringRollout(view, new Batch(edits, metadata, Clearance.FULL), false)
+        PlannedWrites writes = pipeline.decide(
+                        view,
+                        new Batch(edits, metadata, Clearance.FULL),
+                        DeliveryRequest.of(DeliveryRequest.Kind.ROLLOUT_OF_FILES))
+                .plan()
                 .toWrites(next.number());
         if (writes.listMoves().isEmpty())
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "its values are current already");

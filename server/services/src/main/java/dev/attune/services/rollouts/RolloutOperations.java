@@ -47,8 +47,9 @@ import dev.attune.services.outcomes.RolloutHistory;
 import dev.attune.services.outcomes.RolloutIndexCache;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.DecidedWrite;
+import dev.attune.services.pipeline.DeliveryRequest;
 import dev.attune.services.pipeline.IncidentRepair;
-import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.ReleaseGate;
 import dev.attune.services.pipeline.RequiredChecks;
@@ -133,9 +134,11 @@ public final class RolloutOperations {
                     .withExemptions(load.intended() ? Set.of(Exemption.INTENDED) : Set.of());
             Batch batch =
                     new Batch(load.items(), metadata, load.change().isEmpty() ? Clearance.ROLLOUT : Clearance.FULL);
-            ReleaseGate.AdmittedPlan plan = request.taken() == RolloutRequest.Taken.REFUSE
-                    ? pipeline.admitRollout(view, batch)
-                    : pipeline.admitDuringRollout(view, batch, false);
+            DeliveryRequest.Kind kind = request.taken() == RolloutRequest.Taken.REFUSE
+                    ? DeliveryRequest.Kind.ROLLOUT
+                    : DeliveryRequest.Kind.ROLLOUT_OF_FILES;
+            DecidedWrite write = pipeline.decide(view, batch, new DeliveryRequest(kind, null, load.change()));
+            ReleaseGate.AdmittedPlan plan = write.plan();
             RestartPlan restarts = request.restarts();
             if (restarts != null && restarts.isRequested())
                 dependencies.enrolment.requireRestartable(
@@ -145,7 +148,7 @@ public final class RolloutOperations {
             Set<Long> awaited = request.taken() == RolloutRequest.Taken.REFUSE ? Set.of() : plan.findRunningRollouts();
             if (request.choice() == RolloutRequest.Choice.GIVEN)
                 load = auditOverride(environment, request, plan, load, who);
-            return new Started(startChecked(view, plan, chosen, load, !awaited.isEmpty()), awaited);
+            return new Started(startChecked(view, write, chosen, load, !awaited.isEmpty()), awaited);
         });
         // Only now is it certain that another rollout takes over.
         if (request.taken() == RolloutRequest.Taken.OVERRIDE)
@@ -155,29 +158,17 @@ public final class RolloutOperations {
 
     /** Starts a rollout with its {@link RequiredChecks}. A test replaces a strategy without stages, and precedes the stages of any other. */
     private RolloutRecord startChecked(
-            StoreView view,
-            ReleaseGate.AdmittedPlan plan,
-            RolloutRequest request,
-            RolloutRequest.Load load,
-            boolean queued) {
+            StoreView view, DecidedWrite write, RolloutRequest request, RolloutRequest.Load load, boolean queued) {
+        ReleaseGate.AdmittedPlan plan = write.plan();
         boolean staged = request.strategy() instanceof Strategy.Progressive;
-        RolloutRequest full = RestartDefaults.apply(reads, plan.environment(), request);
-        InstanceDelivery.Order usual = new InstanceDelivery.Order(
-                plan,
-                request.toAgreement(),
-                load.change(),
-                Set.of(),
-                Objects.requireNonNull(full.restarts()),
-                staged ? RequiredChecks.ofStaged(plan) : RequiredChecks.of(plan, request.toAgreement()),
-                false);
         boolean waits = queued && request.taken() == RolloutRequest.Taken.QUEUE;
-        Optional<IncidentRepair> repair = staged || waits ? Optional.empty() : pipeline.findRepair(view, usual);
-        InstanceDelivery.Order order = repair.isPresent() ? usual.asRepair() : usual;
-        return pipeline.startInTurn(view, order, queued, test -> {
+        RolloutRequest full = RestartDefaults.apply(reads, plan.environment(), request);
+        RestartPlan restarts = Objects.requireNonNull(full.restarts());
+        return write.startRollout(request.toAgreement(), staged, waits, restarts, (order, test) -> {
             pipeline.checks().runBeforeStart(plan);
             RolloutRequest.Load all = load;
-            for (Operation each :
-                    repair.map(found -> found.announce(plan, audit)).orElse(List.of())) all = all.with(number -> each);
+            if (order.repair() != null)
+                for (Operation each : order.repair().announce(plan, audit)) all = all.with(number -> each);
             test.ifPresent(IncidentRepair::noteTest);
             if (test.isPresent() && staged)
                 all = all.with(number -> WriteRollouts.markFirstStage(plan.environment(), number));
@@ -268,10 +259,12 @@ public final class RolloutOperations {
         return transactions.runOnce(view -> {
             ReleaseMetadata metadata =
                     new ReleaseMetadata(who, request.message(), clock.millis(), ReleaseMetadata.ANY_BASE).byPolicy();
-            ReleaseGate.AdmittedPlan plan = pipeline.admitDuringRollout(
-                    view,
-                    new Batch(load.items(), metadata, Clearance.FULL),
-                    !(request.strategy() instanceof Strategy.Progressive));
+            DeliveryRequest.Kind kind = request.strategy() instanceof Strategy.Progressive
+                    ? DeliveryRequest.Kind.ROLLOUT_OF_FILES
+                    : DeliveryRequest.Kind.ROLLOUT_OF_KEYS;
+            Batch batch = new Batch(load.items(), metadata, Clearance.FULL);
+            ReleaseGate.AdmittedPlan plan =
+                    pipeline.decide(view, batch, DeliveryRequest.of(kind)).plan();
             Set<Long> running = plan.findRunningRollouts();
             if (!running.isEmpty())
                 throw new AttuneException(ErrorCode.CONFLICT, "Rollout " + running + " moves the file already.");

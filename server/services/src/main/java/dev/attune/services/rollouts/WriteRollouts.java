@@ -229,7 +229,8 @@ public final class WriteRollouts {
                 .findFirst();
     }
 
-    private static Stream<RolloutRecord> readHolders(StoreView view, String environment, List<RolloutLock> locks) {
+    /** Returns the rollouts that hold these locks. */
+    public static Stream<RolloutRecord> readHolders(StoreView view, String environment, List<RolloutLock> locks) {
         return locks.stream()
                 .filter(lock -> !lock.isOfWrite())
                 .flatMap(lock -> view.get(RolloutKeys.record(environment, lock.rollout())).stream())

@@ -8,7 +8,6 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.rules.Response;
 import dev.attune.rollout.write.WriteTimeouts;
@@ -37,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Order;
 
 /**
  * The product's {@link CheckedDelivery}, with instances that vote at once. The traffic is unknown, so every application gets a stage. A
@@ -65,21 +65,13 @@ public final class SteppedProtection implements InstanceDelivery {
     }
 
     @Override
-    public Set<Long> findWritesInFlight(StoreView view, ReleaseGate.AdmittedPlan plan) {
-        return delivery.findWritesInFlight(view, plan);
+    public Set<Long> collectWritesInFlight(StoreView view, ReleaseGate.AdmittedPlan plan) {
+        return delivery.collectWritesInFlight(view, plan);
     }
 
     @Override
-    public void awaitTurn(StoreView view, ReleaseGate.AdmittedPlan plan) {
-        failAtOnce(() -> {
-            delivery.awaitTurn(view, plan);
-            return plan;
-        });
-    }
-
-    @Override
-    public void handOverOpenWrite(StoreView view, ReleaseGate.AdmittedPlan plan) {
-        delivery.handOverOpenWrite(view, plan);
+    public boolean isInQueue(StoreView view, Order order) {
+        return delivery.isInQueue(view, order);
     }
 
     @Override
@@ -102,9 +94,8 @@ public final class SteppedProtection implements InstanceDelivery {
     }
 
     @Override
-    public <T> T startInTurn(
-            StoreView view, Order order, boolean queued, Function<Optional<Strategy.Progressive>, T> start) {
-        return failAtOnce(() -> delivery.startInTurn(view, order, queued, start));
+    public <T> T startRollout(StoreView view, Order order, RolloutStarter<T> starter) {
+        return failAtOnce(() -> delivery.startRollout(view, order, starter));
     }
 
     /** The CLI would retry {@code OVERLOADED}. */

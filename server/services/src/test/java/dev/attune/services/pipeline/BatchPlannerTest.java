@@ -31,7 +31,8 @@ final class BatchPlannerTest {
                     .<FileEdit>mapToObj(i -> new FileEdit.Put(locate("f" + i), 0, Bytes.utf8("k=${base.properties#w}")))
                     .toList();
 
-            assertThatThrownBy(() -> writes.pipeline().prepare(new Batch(items, metadata, Clearance.FULL)))
+            assertThatThrownBy(
+                            () -> new DryRuns(writes.pipeline()).checkDraft(new Batch(items, metadata, Clearance.FULL)))
                     .hasMessageContaining("all that is written at once");
         }
     }

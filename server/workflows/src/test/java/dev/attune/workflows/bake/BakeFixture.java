@@ -41,6 +41,7 @@ import dev.attune.services.notify.event.EventExtractor;
 import dev.attune.services.notify.event.Notification;
 import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.Clearance;
+import dev.attune.services.pipeline.DryRuns;
 import dev.attune.services.pipeline.FileEdit;
 import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.WritePipeline;
@@ -182,7 +183,8 @@ final class BakeFixture implements TrafficSource, TuningSteps, AutoCloseable {
         String before = readKeys("orders").getOrDefault(key, "");
         var metadata = new ReleaseMetadata("policy tune", "", clock.millis(), ReleaseMetadata.ANY_BASE).byPolicy();
         var edit = new FileEdit.EditKeys(ORDERS, ReleaseMetadata.ANY_BASE, List.of(KeyEdit.set(key, value)));
-        PlannedWrites plan = services.pipeline().prepare(new Batch(List.of(edit), metadata, Clearance.FULL));
+        PlannedWrites plan =
+                new DryRuns(services.pipeline()).checkDraft(new Batch(List.of(edit), metadata, Clearance.FULL));
         List<Operation> writes = new ArrayList<>(plan.operations());
         writes.addAll(WriteRecords.attachImmediate(
                 List.of(audit.record("policy tune", "tune.apply", ORDERS + " " + key, "")), plan));

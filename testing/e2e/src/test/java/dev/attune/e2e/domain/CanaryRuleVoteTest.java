@@ -110,6 +110,18 @@ final class CanaryRuleVoteTest extends VotingFixture {
     }
 
     @Test
+    void dryRun_givesTheSameReasonForNoCanaryAsTheWrite() {
+        connectIn("east", new Pool());
+        ok("environment protect " + environment);
+        String change = "set " + file + " size 3";
+
+        assertThat(ok(change + " --dry-run"))
+                .contains("no canary: orders has only one instance")
+                .doesNotContain("checks of the protected environment");
+        assertThat(ok(change)).contains("no canary: orders has only one instance");
+    }
+
+    @Test
     void changeRequest_isVotedOn() {
         connectIn("east", new Pool());
         ok(set("-f bad.properties --submit -m trial"));

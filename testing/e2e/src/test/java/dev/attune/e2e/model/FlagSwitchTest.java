@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.config.flags.FlagFile;
 import dev.attune.config.flags.FlagWords;
 import dev.attune.config.format.ParseLimits;
+import dev.attune.config.instance.InstanceScope;
+import dev.attune.config.record.Records;
+import dev.attune.model.flags.FlagOrigin;
+import dev.attune.services.flags.EvaluatedFlags;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -79,6 +83,51 @@ class FlagSwitchTest {
         run("set prod/shop/flags.json flags.sale.state DISABLED");
 
         assertThat(listServed("sale")).contains("on");
+    }
+
+    @Test
+    void newFlagThatIsOff_waitsForNoTest_andGetsNone() {
+        run("flag percent prod/shop sale.v2 50");
+
+        run("flag create prod/shop banner");
+
+        assertThat(listServed("banner")).containsOnly("off");
+        assertThat(listServed("sale.v2")).containsOnlyOnce("on 50% · off 50%");
+    }
+
+    @Test
+    void firstFlagOfAnApplication_getsNoTest() {
+        run("flag create prod/mail banner");
+
+        assertThat(node.send("ann", "GET", "/apps/mail/files/flags.json", "").text())
+                .contains("banner");
+    }
+
+    @Test
+    void newFlagThatAnApplicationAsksFor_isTested() {
+        var asked = new EvaluatedFlags("shop", List.of(new EvaluatedFlags.Entry("banner", FlagOrigin.MISSING, 0)));
+        node.put(EvaluatedFlags.key(new InstanceScope("prod", "shop")), Records.write(asked));
+
+        run("flag create prod/shop banner");
+
+        assertThat(countServed("banner")).isEqualTo(1);
+    }
+
+    @Test
+    void newFlagThatIsOn_isTested() {
+        run("flag create prod/shop banner --variant red=1 --variant blue=2");
+
+        assertThat(countServed("banner")).isEqualTo(1);
+    }
+
+    private long countServed(String flag) {
+        return ReactingFleet.SHOP.stream()
+                .filter(each -> node.findServed(each, "flags.json")
+                        .orElseThrow()
+                        .text()
+                        .toUtf8()
+                        .contains(flag))
+                .count();
     }
 
     private void run(String command) {

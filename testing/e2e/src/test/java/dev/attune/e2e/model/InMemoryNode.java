@@ -19,6 +19,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Release;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.model.kv.Operation;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.audit.AuditIndex;
@@ -42,6 +43,7 @@ import dev.attune.services.policies.PolicyTexts;
 import dev.attune.services.publish.CanaryRoutes;
 import dev.attune.services.publish.FileServices;
 import dev.attune.services.publish.PublishRoutes;
+import dev.attune.services.publish.WriteOptions;
 import dev.attune.services.rollouts.RolloutNode;
 import dev.attune.services.rollouts.RolloutParts;
 import dev.attune.services.rollouts.RolloutService;
@@ -49,6 +51,7 @@ import dev.attune.services.rollouts.SteppedRollouts;
 import dev.attune.services.secrets.Secrets;
 import dev.attune.services.settings.SettingsRoutes;
 import dev.attune.services.settings.SettingsService;
+import dev.attune.store.Command;
 import dev.attune.workflows.apply.ApplyRoutes;
 import dev.attune.workflows.apply.ApplyService;
 import dev.attune.workflows.drafts.DraftRoutes;
@@ -286,6 +289,18 @@ final class InMemoryNode {
 
     List<KeyValue> listStopped(App app) {
         return store.range(StoppedWrite.of(locate(app)), ReadLevel.LINEARIZABLE);
+    }
+
+    /** Releases a content that was made from a base release. */
+    void publish(App app, String content, long base) {
+        createFileServices(keyspace)
+                .publisher()
+                .publish(OPERATOR, locate(app), Bytes.utf8(content), new WriteOptions("", base));
+        settle();
+    }
+
+    void put(Bytes key, Bytes value) {
+        keyspace.write(new Command.Mutate(null, Operation.Put.of(key, value))).join();
     }
 
     boolean hasKey(Bytes key) {

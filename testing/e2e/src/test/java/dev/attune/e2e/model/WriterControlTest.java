@@ -1,7 +1,9 @@
 package dev.attune.e2e.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
 import java.nio.file.Files;
@@ -190,6 +192,45 @@ class WriterControlTest {
         });
         assertThat(response.succeeded()).isFalse();
         return response;
+    }
+
+    @Test
+    void waitingEditOfAnotherKey_isMergedAtItsTurn() {
+        String edited = FIRST.replace("200", "201");
+        waitBehindPool(edited);
+
+        node.publish(App.SHOP, edited, 1);
+        send("POST", "/rollouts/2/promote", "");
+
+        assertThat(read()).isEqualTo(edited.replace("pool: 5", "pool: 6"));
+    }
+
+    @Test
+    void waitingEditOfTheSameKey_conflicts_andLeavesTheQueue() {
+        String edited = FIRST.replace("pool: 5", "pool: 7");
+        waitBehindPool(edited);
+
+        assertThatThrownBy(() -> node.publish(App.SHOP, edited, 1)).hasMessageContaining("base release: 1");
+        assertThat(read()).contains("pool: 6");
+        node.send("ben", "PUT", SHOP + "/keys/status", "202").requireSuccess();
+    }
+
+    @Test
+    void editThatWasOutdatedOnArrival_conflictsWithoutWaiting() {
+        send("PUT", SHOP + "/keys/status", "202");
+        protect();
+        node.send("ben", "PUT", SHOP + "/keys/pool", "6").requireSuccess();
+
+        assertThatThrownBy(() -> node.publish(App.SHOP, FIRST + "more: 1\n", 1))
+                .hasMessageContaining("base release: 1");
+    }
+
+    /** Lets an edit of the first release wait until another write has passed its test. */
+    private void waitBehindPool(String content) {
+        protect();
+        node.send("ben", "PUT", SHOP + "/keys/pool", "6").requireSuccess();
+        assertThatThrownBy(() -> node.publish(App.SHOP, content, 1)).hasMessageContaining(ProtectedWrites.WAITS);
+        send("POST", "/rollouts/1/promote", "");
     }
 
     private void protect() {

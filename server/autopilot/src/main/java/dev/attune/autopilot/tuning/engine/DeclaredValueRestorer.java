@@ -133,7 +133,7 @@ public final class DeclaredValueRestorer {
         Coordinate file = change.file().file();
         ReleaseMetadata metadata =
                 new ReleaseMetadata(id.principal(), change.message(), now, ReleaseMetadata.ANY_BASE).byPolicy();
-        PlannedWrites plan = services.pipeline().prepare(new Batch(List.of(change.item()), metadata, Clearance.FULL));
+        PlannedWrites plan = services.plan(new Batch(List.of(change.item()), metadata, Clearance.FULL), false);
         OutcomeEntry outcome = new OutcomeEntry(
                 OutcomeEntry.What.REVERTED,
                 now,

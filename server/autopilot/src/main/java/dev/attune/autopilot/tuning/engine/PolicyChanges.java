@@ -123,12 +123,11 @@ public final class PolicyChanges {
                 && at.emergencyValue(now)
                         .filter(Setting.of(change.to())::sameAs)
                         .isPresent()) metadata = metadata.withExemptions(Set.of(Exemption.EMERGENCY));
-        if (!turnsFlagOff(change))
-            return services.pipeline().prepare(new Batch(List.of(change.item()), metadata, clearance));
+        if (!turnsFlagOff(change)) return services.plan(new Batch(List.of(change.item()), metadata, clearance), false);
         // Without a base, the edit keeps no value of a rollout that it ends.
         FileEdit off = new FileEdit.EditKeys(
                 change.file().file(), ReleaseMetadata.ANY_BASE, List.of(KeyEdit.set(change.key(), change.to())));
-        return services.pipeline().prepareUrgently(new Batch(List.of(off), metadata, clearance));
+        return services.plan(new Batch(List.of(off), metadata, clearance), true);
     }
 
     private boolean turnsFlagOff(KeyChange change) {

@@ -3,10 +3,15 @@ package dev.attune.autopilot.tuning.engine;
 import dev.attune.autopilot.tuning.state.AppView;
 import dev.attune.autopilot.tuning.state.LoadedPolicy;
 import dev.attune.autopilot.tuning.state.PolicyContext;
+import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.audit.Audit;
 import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.pipeline.Batch;
 import dev.attune.services.pipeline.BatchQueries;
+import dev.attune.services.pipeline.DeliveryRequest;
+import dev.attune.services.pipeline.PlannedWrites;
 import dev.attune.services.pipeline.WritePipeline;
 import dev.attune.services.policies.InstanceReader;
 import dev.attune.services.policies.PolicyCache;
@@ -31,6 +36,15 @@ public record TuningServices(
         PolicyCache cachedPolicies,
         TuningMetrics metrics,
         Clock clock) {
+    /** Returns the writes of a batch that no instance votes on. An urgent one waits for no other write, and ends the rollouts of its keys. Blocks. */
+    PlannedWrites plan(Batch batch, boolean urgent) {
+        DeliveryRequest request = urgent
+                ? DeliveryRequest.direct(WriteStrategy.IMMEDIATE, "")
+                : DeliveryRequest.of(DeliveryRequest.Kind.UNVOTED);
+        return new Transactions(reads)
+                .run(view -> pipeline.decide(view, batch, request).prepare().writes());
+    }
+
     /** Returns the rollout that keeps an immediate change of a key out of its file; 0 for none. Blocks. */
     long findHolder(AppView view, Coordinate file, String key) {
         return view.lockedBy(file) == 0 ? 0 : new BatchQueries(pipeline).findHolder(file, key);

@@ -15,17 +15,16 @@ import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.delivery.WriteQueue.Presence;
 import dev.attune.services.delivery.WriteQueue.Ticket;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.outcomes.WriteResults;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
-import dev.attune.services.pipeline.PreparedWrite;
 import dev.attune.services.pipeline.ReleaseGate;
 import dev.attune.services.rollouts.RecentRollouts;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,53 +38,67 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The position of a write in a protected environment, for one attempt. The write waits for the stages that it overlaps, and for the
- * overlapping writes that joined the {@link WriteQueue} before it. Each wait ends the attempt. Not thread-safe; blocks.
+ * The position of a write among the others, for one attempt. It finds what the write is behind, and waits for that. Each wait ends the attempt,
+ * so that the write is planned again. A wait that can take longer than a request gets a ticket in the {@link WriteQueue}. Not thread-safe; blocks.
  */
-final class CanaryTurn {
+final class WriteTurn {
     // Every protected write reads all tickets of its environment.
     private static final int TICKETS_MAX = 1_000;
     // More keys count as the whole file.
     private static final int KEYS_MAX = 100;
 
-    private final Parts parts;
+    private final WriteQueue queue;
+    private final AffectedApplications applications;
     private final StoreView view;
     private final InstanceDelivery.Order order;
     private final ReleaseGate.AdmittedPlan plan;
-    private final Set<String> files;
     private final List<Ticket> earlier;
+    // The tickets whose writers have not come back in this attempt.
+    private final Set<Ticket> passed = new HashSet<>();
     // Null if the write has not had to wait.
     private final @Nullable Ticket own;
     // These are null until they are needed.
     private @Nullable List<RolloutRecord> stages;
     private @Nullable SortedSet<String> users;
 
-    record Parts(WriteQueue queue, WriteTurns turns, AffectedApplications applications) {}
+    /** What a write must wait for. */
+    sealed interface Blocker {
+        /** A write of the same keys, whose record is under this key. It usually ends within milliseconds. */
+        record OpenWrite(Bytes record) implements Blocker {}
 
-    /** Reads the queue, and renews the write's ticket if it has one. */
-    CanaryTurn(Parts parts, StoreView view, InstanceDelivery.Order order) {
-        this.parts = parts;
+        /** A stage, and the writes that are ahead in the queue; at least one of the two. */
+        record Tests(Optional<RolloutRecord> stage, List<Ticket> tickets) implements Blocker {}
+    }
+
+    WriteTurn(WriteQueue queue, AffectedApplications applications, StoreView view, InstanceDelivery.Order order) {
+        this.queue = queue;
+        this.applications = applications;
         this.view = view;
         this.order = order;
         this.plan = order.plan();
-        this.files = plan.files().stream().map(each -> each.file().toString()).collect(Collectors.toSet());
-        List<Ticket> all = parts.queue.list(view, plan.environment());
+        List<Ticket> all = order.isProtected() ? queue.list(view, plan.environment()) : List.of();
         int position =
                 all.isEmpty() ? -1 : all.stream().map(Ticket::key).toList().indexOf(toKey());
         this.earlier = (position < 0 ? all : all.subList(0, position))
                 .stream().filter(each -> each.write().replacedBy().isEmpty()).toList();
         this.own = position < 0 ? null : all.get(position);
-        if (own == null) return;
-        users = new TreeSet<>(own.write().applications());
-        parts.queue.renew(own);
+        if (own != null) users = new TreeSet<>(own.write().applications());
+    }
+
+    private Set<String> listFileNames() {
+        return plan.files().stream().map(each -> each.file().toString()).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** A scheduled change has no request. */
     private Bytes toKey() {
         String id = RequestIdentity.find()
                 .orElseGet(() -> Digests.sha256(
-                        Bytes.utf8(order.change() + " " + plan.metadata().author() + " " + new TreeSet<>(files))));
+                        Bytes.utf8(order.change() + " " + plan.metadata().author() + " " + listFileNames())));
         return WriteQueue.toKey(plan.environment(), id);
+    }
+
+    boolean isInQueue() {
+        return own != null;
     }
 
     /** Returns whether the write is in the queue, or was decided long ago as a scheduled change. */
@@ -97,62 +110,39 @@ final class CanaryTurn {
         return !order.change().isEmpty() && RequestIdentity.find().isEmpty();
     }
 
-    /** Returns whether the write changes a key that is on a canary, or has waited for that reason. */
     boolean isBlockedOrQueued() {
         List<Long> locks = plan.listLocks().stream().map(RolloutLock::rollout).toList();
         return own != null
                 || (!locks.isEmpty() && listStages().stream().anyMatch(each -> locks.contains(each.number())));
     }
 
-    /** Waits for the earlier writes that have one of its files. */
-    void awaitFiles() {
-        if (own != null && !own.write().replacedBy().isEmpty())
-            throw refuse("Nothing was published: while this write waited, a later write by "
-                    + own.write().replacedBy() + " set the same key. Repeat it if you still want it.");
-        if (own != null && own.write().presence() == Presence.AWAY)
-            parts.queue.markPresence(view, own, Presence.RETRYING);
-        await(
-                stage -> stage.plan().files().stream()
-                        .anyMatch(each -> files.contains(each.file().toString())),
-                ticket -> ticket.write().files().keySet().stream().anyMatch(files::contains));
+    Optional<String> findOvertaker() {
+        return Optional.ofNullable(own).map(each -> each.write().replacedBy()).filter(each -> !each.isEmpty());
     }
 
-    private AttuneException refuse(String reason) {
-        // An optimistic attempt would be repeated, without the ticket.
-        view.requireCurrent();
-        if (own != null) parts.queue.leave(own);
-        return new AttuneException(ErrorCode.FAILED_PRECONDITION, reason);
+    /** Returns the tests and the earlier writes that have one of its files. */
+    Optional<Blocker> findSharingFiles() {
+        Set<String> files = listFileNames();
+        return find(
+                stage -> listFiles(stage).stream().anyMatch(each -> files.contains(each.toString())),
+                ticket -> !Collections.disjoint(files, ticket.write().files().keySet()));
     }
 
-    /** Returns a write that keeps the earlier writes of its keys, which are still in the queue, from overwriting it. */
-    PreparedWrite overtake(PreparedWrite write) {
-        if (earlier.isEmpty()) return write;
-        Map<String, List<String>> keys = listKeys();
-        PlannedWrites writes = write.writes();
-        for (Ticket ticket : earlier)
-            if (keys.entrySet().stream().anyMatch(each -> ticket.write().overlaps(each.getKey(), each.getValue())))
-                writes = WriteQueue.markReplaced(writes, ticket, plan.metadata().author());
-        return new PreparedWrite(write.plan(), writes, write.statusWithoutVote(), write.committer());
-    }
-
-    /** Waits for the earlier writes that reach one of its applications, because guards cannot tell which of two writes has done harm. */
-    void awaitApplications() {
-        await(
+    /** Returns those that reach one of its applications. */
+    Optional<Blocker> findSharingApplications() {
+        return find(
                 stage -> !Collections.disjoint(listUsers(), listTested(stage)),
                 ticket -> !Collections.disjoint(listUsers(), ticket.write().applications()));
     }
 
-    /** Waits for the rollouts that change other keys of its files, because a file has only one set of canaries. */
-    void awaitRollouts(List<Long> numbers) {
-        Optional<RolloutRecord> running = numbers.stream()
-                .flatMap(number -> view.get(RolloutKeys.record(plan.environment(), number)).stream())
-                .map(stored -> RolloutRecordCodec.decodeRecord(stored.value()))
-                .findFirst();
-        if (running.filter(RolloutRecord::paused).isPresent())
-            throw refuse("Nothing was published: the write can be tested only after rollout "
-                    + running.get().number()
-                    + " of the same file, which is paused. Resume or stop it, or skip the test with --intended.");
-        await(running, List.of());
+    private Optional<Blocker> find(Predicate<RolloutRecord> overlapsStage, Predicate<Ticket> overlapsTicket) {
+        Optional<RolloutRecord> stage =
+                listStages().stream().filter(overlapsStage).findFirst();
+        List<Ticket> tickets = earlier.stream()
+                .filter(each -> !passed.contains(each))
+                .filter(overlapsTicket)
+                .toList();
+        return stage.isEmpty() && tickets.isEmpty() ? Optional.empty() : Optional.of(new Blocker.Tests(stage, tickets));
     }
 
     /** A write that is queued behind a staged rollout may not begin for hours, and holds nobody up. */
@@ -188,28 +178,40 @@ final class CanaryTurn {
 
     /** Returns the applications that use its files. */
     SortedSet<String> listUsers() {
-        if (users == null) users = parts.applications.listUsers(view, plan.files());
+        if (users == null) users = applications.listUsers(view, plan.files());
         return users;
     }
 
     private Set<String> listTested(RolloutRecord stage) {
         // A pending rollout does not have all its targets yet.
         if (stage.phase() == Phase.PENDING || stage.phase() == Phase.QUEUED)
-            return parts.applications.listConnected(view, listFiles(stage));
+            return applications.listConnected(view, listFiles(stage));
         return view.firstKeys(RolloutKeys.instances(plan.environment(), stage.number()), 0).stream()
                 .flatMap(key -> RolloutKeys.parse(key).stream())
                 .map(each -> ((RolloutKeys.Address.OfInstance) each).instance().application())
                 .collect(Collectors.toSet());
     }
 
-    private void await(Predicate<RolloutRecord> overlapsStage, Predicate<Ticket> overlapsTicket) {
-        await(
-                listStages().stream().filter(overlapsStage).findFirst(),
-                earlier.stream().filter(overlapsTicket).toList());
+    /** Tells the queue that the writer is still waiting. */
+    void renew() {
+        if (own == null) return;
+        // After a refusal, an optimistic attempt would be repeated without the ticket.
+        view.requireCurrent();
+        queue.renew(own);
+        if (own.write().presence() == Presence.AWAY && findOvertaker().isEmpty())
+            queue.markPresence(view, own, Presence.RETRYING);
     }
 
-    private void await(Optional<RolloutRecord> stage, List<Ticket> overlapping) {
-        if (stage.isEmpty() && overlapping.isEmpty()) return;
+    /** Waits, and ends the attempt. It returns only if the writers ahead have left, and the write may pass them. */
+    void await(Blocker blocker) {
+        switch (blocker) {
+            case Blocker.OpenWrite(Bytes record) ->
+                throw WriteQueue.endAttempt(view, queue.awaitChange(view, record, false));
+            case Blocker.Tests(var stage, var tickets) -> awaitInQueue(stage, tickets);
+        }
+    }
+
+    private void awaitInQueue(Optional<RolloutRecord> stage, List<Ticket> overlapping) {
         view.beforeWaiting();
         if (own == null) {
             join();
@@ -223,12 +225,13 @@ final class CanaryTurn {
                 ? RolloutKeys.record(plan.environment(), stage.orElseThrow().number())
                 : watched.get(watched.size() - 1).key();
         // The scheduler has other changes to release, and tries again in a second.
-        if (!isScheduled() && parts.turns.awaitChange(view, awaited)) throw view.outdated();
+        if (!isScheduled() && queue.awaitChange(view, awaited, false)) throw view.outdated();
         // The writers that are away have had the rest of this attempt to come back.
-        if (stage.isEmpty() && ahead.isEmpty()) return;
-        // An optimistic attempt would be repeated, and look like a retry.
-        view.requireCurrent();
-        if (own.write().presence() == Presence.ARRIVED) parts.queue.markPresence(view, own, Presence.AWAY);
+        if (stage.isEmpty() && ahead.isEmpty()) {
+            passed.addAll(overlapping);
+            return;
+        }
+        if (own.write().presence() == Presence.ARRIVED) queue.markPresence(view, own, Presence.AWAY);
         throw new WriteQueuedException(describeWait(stage, ahead));
     }
 
@@ -236,7 +239,7 @@ final class CanaryTurn {
         if (earlier.size() >= TICKETS_MAX)
             throw new AttuneException(
                     ErrorCode.OVERLOADED, "Too many writes are waiting for a canary (limit: " + TICKETS_MAX + ").");
-        parts.queue.join(
+        queue.join(
                 toKey(),
                 new WriteQueue.Entry(
                         plan.metadata().author(), listKeys(), List.copyOf(listUsers()), Presence.ARRIVED, ""));
@@ -257,33 +260,31 @@ final class CanaryTurn {
                 + "). Try again at once to stay in the queue, or replace it with an undo or --strategy immediate.";
     }
 
-    /** Returns a write that leaves the queue when it is committed or refused. */
-    PreparedWrite leaveAfter(PreparedWrite write) {
-        if (own == null) return write;
-        PreparedWrite.Committer committer = write.committer();
-        return new PreparedWrite(
-                write.plan(),
-                write.writes(),
-                (all, onRefusal) -> leaveAfter(() -> committer != null
-                        ? committer.commit(all, onRefusal)
-                        : write.statusWithoutVote()
-                                .at(
-                                        all.operations().isEmpty()
-                                                ? view.revision()
-                                                : view.commit(all.conditions(), all.operations()))));
+    /** Returns writes that keep the earlier writes of their keys, which are still in the queue, from overwriting them. */
+    PlannedWrites overtake(PlannedWrites planned) {
+        if (earlier.isEmpty() || !plan.setsValues()) return planned;
+        Map<String, List<String>> keys = listKeys();
+        PlannedWrites writes = planned;
+        for (Ticket ticket : earlier)
+            if (keys.entrySet().stream().anyMatch(each -> ticket.write().overlaps(each.getKey(), each.getValue())))
+                writes = WriteQueue.markReplaced(writes, ticket, plan.metadata().author());
+        return writes;
     }
 
-    /** Leaves the queue when a commit succeeds or is refused. */
-    <T> T leaveAfter(Supplier<T> commit) {
-        if (own == null) return commit.get();
-        T result;
+    /** Runs a step, and leaves the queue if it refuses the write. */
+    <T> T leaveIfRefused(Supplier<T> step) {
         try {
-            result = commit.get();
+            return step.get();
         } catch (AttuneException e) {
-            if (e.code().retry() != ErrorCode.Retry.SAFE) parts.queue.leave(own);
+            if (own != null && e.code().retry() != ErrorCode.Retry.SAFE) queue.leave(own);
             throw e;
         }
-        parts.queue.leave(own);
+    }
+
+    /** Runs the commit, and leaves the queue unless it must be repeated. */
+    <T> T leaveAfter(Supplier<T> commit) {
+        T result = leaveIfRefused(commit);
+        if (own != null) queue.leave(own);
         return result;
     }
 }

@@ -2913,6 +2913,8 @@ export interface components {
             canaries: string[];
             baseline: string[];
             guards: components["schemas"]["StageAssessmentCheck"][];
+            /** @description Why its metrics cannot be read from Prometheus at present; otherwise absent. */
+            gap?: string;
         };
         StageAssessmentBlame: {
             application: string;

@@ -182,11 +182,9 @@ final class RunningWrite {
         for (var stage : ApiValues.orEmpty(rollout.judged())) {
             if (stage.step() != info.progress().step()) continue;
             for (var each : stage.applications())
-                if (each.guards().isEmpty()
-                        && each.reason().contains("Prometheus")
-                        && shownGaps.add(each.application()))
-                    messages.accept(SafeText.line("warning: the canary cannot judge " + each.application()
-                            + " at present: " + each.reason()));
+                if (each.gap() != null && shownGaps.add(each.application()))
+                    messages.accept(SafeText.line(
+                            "warning: the canary cannot judge " + each.application() + " at present: " + each.gap()));
         }
     }
 

@@ -196,9 +196,10 @@ final class ApiClientTest {
                  "files": [], "states": {"APPLIED": 2},
                  "judged": [{"step": 3, "stage": 1, "judgement": "UNDECIDED", "reason": "", "at": "", "changed": "",
                    "applications": [
-                     {"application": "cart", "verdict": "INCONCLUSIVE", "reason": "too early", "canaries": [], "baseline": [],
+                     {"application": "cart", "verdict": "INCONCLUSIVE", "reason": "too early for Prometheus", "canaries": [], "baseline": [],
                       "guards": []},
                      {"application": "shop", "verdict": "INCONCLUSIVE", "reason": "Prometheus is unreachable",
+                      "gap": "Prometheus is unreachable",
                       "canaries": [], "baseline": [], "guards": []}]}]}
                 """;
         AtomicInteger polls = new AtomicInteger();

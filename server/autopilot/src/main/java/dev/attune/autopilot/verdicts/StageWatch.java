@@ -417,6 +417,7 @@ final class StageWatch {
                 .put("application", scope.application())
                 .put("verdict", verdict.verdict().name())
                 .put("reason", verdict.reason());
+        if (gaps.containsKey(scope)) json.put("gap", gaps.get(scope));
         ArrayNode canaries = json.putArray("canaries");
         ArrayNode baseline = json.putArray("baseline");
         sides.byScope().getOrDefault(scope, new TreeMap<>()).forEach((id, side) -> {

@@ -2,11 +2,13 @@ package dev.attune.autopilot.verdicts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.attune.api.rollouts.StageAssessment;
 import dev.attune.autopilot.imports.ScrapeSetup;
 import dev.attune.autopilot.imports.ScrapedFleet;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.harness.junit.OnlyInLongRun;
 import dev.attune.health.canary.CanaryJudge;
+import dev.attune.http.Json;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.plan.FileMove;
@@ -45,7 +47,7 @@ final class ImportedStageTest {
         void run(ScrapedFleet fleet, ScrapedFleet.Pod canary, int second);
     }
 
-    private record Outcome(VerdictRecord verdict, int seconds) {}
+    private record Outcome(VerdictRecord verdict, StageAssessment evidence, int seconds) {}
 
     private static Outcome write(int scrapeSeconds, long seed, Script script) throws IOException {
         return write(ScrapeSetup.PLAIN, scrapeSeconds, seed, script);
@@ -80,10 +82,13 @@ final class ImportedStageTest {
             watch.protect(DeliveryDefaults.DEFAULT);
             for (int second = 0; second < 400; second++) {
                 script.run(fleet, canary, second);
-                VerdictRecord verdict = watch.check(new Rollout(record, 1, targets), fleet.nowMillis())
-                        .map(StageWatch.Finding::verdict)
+                StageWatch.Finding found = watch.check(new Rollout(record, 1, targets), fleet.nowMillis())
                         .orElse(null);
-                if (verdict != null && verdict.judgement() != Judgement.WAITING) return new Outcome(verdict, second);
+                if (found != null && found.verdict().judgement() != Judgement.WAITING)
+                    return new Outcome(
+                            found.verdict(),
+                            Json.readLeniently(Json.tree(found.evidence()), StageAssessment.class),
+                            second);
                 fleet.pass(1);
             }
             throw new AssertionError("no verdict");
@@ -169,6 +174,7 @@ final class ImportedStageTest {
         for (int seed = 0; seed < RUNS; seed++) {
             Outcome outcome = write(scrapeSeconds, seed, (fleet, canary, second) -> {});
             assertThat(outcome.verdict.judgement()).as("%s", outcome).isEqualTo(Judgement.PASSED);
+            assertThat(outcome.evidence.applications().getFirst().gap()).isNull();
             assertThat(outcome.seconds).isLessThanOrEqualTo(secondsMax);
         }
     }
@@ -181,6 +187,7 @@ final class ImportedStageTest {
             assertThat(outcome.verdict.judgement()).as("%s", outcome).isEqualTo(Judgement.UNTESTED);
             assertThat(outcome.verdict.reason())
                     .contains("billing cannot be judged at present: Prometheus refused the query with status 503");
+            assertThat(outcome.evidence.applications().getFirst().gap()).startsWith("Prometheus refused the query");
         }
     }
 

@@ -63,6 +63,11 @@ public record WriteResult(
         return new WriteResult(outcome, timeMillis, rollout, reason, delivery, applications, truncated, all, end);
     }
 
+    /** Returns whether the write was refused, stopped or rolled back. */
+    public boolean hasFailed() {
+        return outcome == Outcome.REFUSED || outcome == Outcome.ROLLED_BACK;
+    }
+
     public boolean mayLackApplications() {
         return truncated == null ? applications.size() == UNMARKED_APPLICATIONS_MAX : truncated;
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeMillis when it became current, or else when it was written; epoch milliseconds
  * @param replaced the release that was current just before that time; 0 for none
  * @param deletion the deletion of the file before the next release was written; null if there was none
- * @param result the outcome of its rollout; null if none is retained
+ * @param result the outcome of its rollout, or of its failed write; null if neither is retained
  * @param stopped whether a test or a person has ended that rollout
  * @param copy null unless it is a merged copy
  * @param hidden whether another release stands for the same write. A copy stands for its original only if it became current instead

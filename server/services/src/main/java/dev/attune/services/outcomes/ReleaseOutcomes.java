@@ -1,5 +1,6 @@
 package dev.attune.services.outcomes;
 
+import dev.attune.config.audit.WriteResult;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.config.release.Promotion;
@@ -18,13 +19,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out which releases of one file were ever current. The evidence is the rollout of a release, its promotion, and
- * the parents of later releases: a release names the one that was current when it was written. Not thread-safe.
+ * Finds out which releases of one file were ever current. The evidence is the rollout of a release, its promotion, and the stored result of its write.
+ * Without these, it is the parents of later releases: a release names the one that was current when it was written. Not thread-safe.
  */
 public final class ReleaseOutcomes {
     /** Later releases that are read as evidence. */
@@ -40,7 +42,7 @@ public final class ReleaseOutcomes {
 
     private final Map<Long, ReleaseOutcome.Copy> copies = new HashMap<>();
 
-    private record Entry(long number, long parent, boolean gray, long timeMillis) {}
+    private record Entry(long number, long parent, boolean gray, long timeMillis, long revision) {}
 
     public ReleaseOutcomes(Coordinate file, Pointer pointer) {
         this.file = file;
@@ -51,7 +53,8 @@ public final class ReleaseOutcomes {
     public ReleaseOutcomes add(StoredRelease stored) {
         var release = stored.release();
         releases.put(
-                release.number(), new Entry(release.number(), release.parent(), stored.gray(), release.timeMillis()));
+                release.number(),
+                new Entry(release.number(), release.parent(), stored.gray(), release.timeMillis(), release.revision()));
         if (stored.mergedWith() > 0)
             copies.put(release.number(), new ReleaseOutcome.Copy(stored.copyOf(), stored.mergedWith()));
         // A merged copy names a parent that may never become current.
@@ -72,7 +75,7 @@ public final class ReleaseOutcomes {
         addActivations(reads, level, index);
 
         Map<Long, ReleaseOutcome> outcomes = new HashMap<>();
-        for (Entry each : wanted) outcomes.put(each.number, decide(each));
+        for (Entry each : wanted) outcomes.put(each.number, decide(each, readFailure(reads, level, each)));
         return outcomes;
     }
 
@@ -102,10 +105,19 @@ public final class ReleaseOutcomes {
             activations.put(release, delivery.rollout().times().phaseMillis());
     }
 
-    private ReleaseOutcome decide(Entry release) {
+    /** Returns the result of a release's write if that has failed, and its rollout is no longer retained. */
+    private Optional<WriteResult> readFailure(KeyspaceClient reads, ReadLevel level, Entry release) {
+        if (release.gray || release.number == pointer.stable() || rollouts.containsKey(release.number))
+            return Optional.empty();
+        return reads.one(WriteResult.key(release.revision), level)
+                .map(stored -> WriteResult.decode(stored.value()))
+                .filter(WriteResult::hasFailed);
+    }
+
+    private ReleaseOutcome decide(Entry release, Optional<WriteResult> failure) {
         Delivery delivery = rollouts.get(release.number);
         Promotion promotion = promotions.get(release.number);
-        State state = decideByParents(release);
+        State state = failure.isPresent() ? State.ABORTED : decideByParents(release);
         long before = release.parent;
         if (delivery != null) {
             state = stateOf(delivery.rollout());
@@ -120,9 +132,11 @@ public final class ReleaseOutcomes {
                 before,
                 findDeletion(release, state),
                 delivery == null
-                        ? null
+                        ? failure.map(WriteResult::outcome).orElse(null)
                         : WriteResults.toOutcome(delivery.rollout().phase()),
-                delivery != null && delivery.rollout().isStopped(),
+                delivery == null
+                        ? failure.filter(WriteResults::hasFailedTest).isPresent()
+                        : delivery.rollout().isStopped(),
                 copies.get(release.number),
                 isHidden(release.number, state));
     }

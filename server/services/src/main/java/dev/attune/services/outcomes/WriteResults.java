@@ -101,13 +101,16 @@ public final class WriteResults {
 
     /** Returns whether a write was {@linkplain RolloutRecord#isStopped stopped}. Its last test tells if its rollout is no longer retained. */
     public static boolean isStopped(StoreView view, String environment, WriteResult result) {
-        if (result.rollout() == 0 || result.outcome() == Outcome.RELEASED || result.outcome() == Outcome.IN_PROGRESS)
-            return false;
+        if (result.rollout() == 0 || !result.hasFailed()) return false;
         return view.get(RolloutKeys.record(environment, result.rollout()))
                 .map(stored -> RolloutRecordCodec.decodeRecord(stored.value()).isStopped())
-                .orElseGet(() -> !result.tests().isEmpty()
-                        && result.tests().getLast().outcome() != TestRecord.Outcome.PASSED
-                        && result.tests().getLast().outcome() != TestRecord.Outcome.NOT_JUDGED);
+                .orElseGet(() -> hasFailedTest(result));
+    }
+
+    static boolean hasFailedTest(WriteResult result) {
+        return !result.tests().isEmpty()
+                && result.tests().getLast().outcome() != TestRecord.Outcome.PASSED
+                && result.tests().getLast().outcome() != TestRecord.Outcome.NOT_JUDGED;
     }
 
     static Outcome toOutcome(Phase phase) {

@@ -92,11 +92,7 @@ final class WriteFinder {
     }
 
     boolean hasFailed(AuditedWrite write) {
-        return hasFailed(results.read(write));
-    }
-
-    private static boolean hasFailed(WriteResult result) {
-        return result.outcome() == Outcome.REFUSED || result.outcome() == Outcome.ROLLED_BACK;
+        return results.read(write).hasFailed();
     }
 
     /** Returns a write without the files of applications that were erased since, unless it has no others. */
@@ -111,7 +107,7 @@ final class WriteFinder {
         AuditedWrite write = skipErased(whole);
         write.files().forEach(each -> caller.require(each.file(), Verb.READ));
         WriteResult result = results.read(write);
-        if (hasFailed(result))
+        if (result.hasFailed())
             throw refuse("This write was refused, stopped or already undone, so there is nothing to undo.");
 
         Optional<Change> change = AuditedWrite.readChange(view, environment, write.change());

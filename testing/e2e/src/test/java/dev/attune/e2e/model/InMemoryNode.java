@@ -92,7 +92,7 @@ final class InMemoryNode {
     final AtomicLong millis = new AtomicLong(START_MILLIS);
     final Clock clock = ((InstantSource) () -> Instant.ofEpochMilli(millis.get())).withZone(ZoneOffset.UTC);
     private final StoreKeyspace keyspace = StoreKeyspace.onCallingThreads();
-    private final KeyspaceClient store = new KeyspaceClient(keyspace);
+    final KeyspaceClient store = new KeyspaceClient(keyspace);
     private final Audit audit = new Audit(clock);
     private final AuditIndex auditIndex = WriteLabels.createIndex();
     private final InstanceDirectory directory = InstanceDirectory.ofSingleNode(keyspace, clock);

@@ -1,7 +1,9 @@
 package dev.attune.e2e.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import dev.attune.api.files.ReleaseList;
 import dev.attune.api.overview.HistoryPage;
 import dev.attune.api.rollouts.RolloutResponse;
 import dev.attune.api.rollouts.StageAssessment;
@@ -9,7 +11,9 @@ import dev.attune.api.rollouts.WriteCourse;
 import dev.attune.api.rollouts.WriteStop;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
+import dev.attune.model.kv.Operation;
 import dev.attune.model.rollout.Judgement;
+import dev.attune.rollout.record.RolloutKeys;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -278,6 +282,28 @@ class WriteRecordTest {
         runWithMessage("set prod/shop/app.yaml status 201 --intended", "Raise pool (change CHG0012345)");
 
         assertThat(run("apply prod adopted --dry-run").text()).contains("Keeps the manual edit of status");
+    }
+
+    @Test
+    void stoppedCreation_staysStopped_afterRetentionHasRemovedItsRollout() {
+        String file = "/apps/shop/files/new.yaml";
+        send("POST", "/rollouts", """
+                {"strategy": "progressive", "stages": [{"count": 1, "seconds": 600}],
+                 "files": [{"application": "shop", "file": "new.yaml", "text": "size: 666"}]}""");
+        run("rollout abort prod 1").requireSuccess();
+        node.settle();
+        send("PUT", file + "?strategy=immediate", "size: 1");
+        ReleaseList retained = get(file + "/releases", ReleaseList.class);
+
+        node.store.run(
+                new Operation.Txn(List.of(), List.of(Operation.Delete.of(RolloutKeys.record(PROD, 1))), List.of()));
+
+        assertThat(retained.releases()).extracting(ReleaseList.Entry::outcome).containsExactly("released", "aborted");
+        assertThat(get(file + "/releases", ReleaseList.class).releases())
+                .extracting(ReleaseList.Entry::outcome, ReleaseList.Entry::result)
+                .containsExactly(
+                        tuple("released", null),
+                        tuple("aborted", retained.releases().getLast().result()));
     }
 
     private void runWithMessage(String command, String message) {

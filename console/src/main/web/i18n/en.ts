@@ -561,8 +561,8 @@ export const en = {
   // Changes
   onlyAuthor: "Only the author can edit this request.",
   ownChange: "You cannot approve your own request.",
-  ownValues: "You cannot approve values that you wrote.",
-  needsOtherApprover: "You wrote values in this request. Somebody who wrote none of them must approve it.",
+  ownValues: "You cannot approve a request that you submitted, or values that you wrote.",
+  needsOtherApprover: "You submitted this request or wrote values in it. Somebody else must approve it.",
   ownStages: "Only somebody else can skip an approved stage of your request.",
   approvalsRaised: "The environment now requires more approvals. Withdraw the request, and submit it again.",
   valueChangedSince: (value: string) => `The value is ${value} by now.`,

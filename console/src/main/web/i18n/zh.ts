@@ -544,8 +544,8 @@ export const zh: Words = {
   // Changes
   onlyAuthor: "只有作者可以修改此申请。",
   ownChange: "不能审批自己的申请。",
-  ownValues: "不能审批自己编写的值。",
-  needsOtherApprover: "此申请包含你编写的值。需要由未编写这些值的人审批。",
+  ownValues: "不能审批自己提交的申请或自己编写的值。",
+  needsOtherApprover: "你提交了此申请或编写了其中的值。需要由其他人审批。",
   ownStages: "你的申请中已批准的批次只能由他人跳过。",
   approvalsRaised: "该环境现在需要更多审批。请撤回申请并重新提交。",
   valueChangedSince: (value) => `该值现在已是 ${value}。`,

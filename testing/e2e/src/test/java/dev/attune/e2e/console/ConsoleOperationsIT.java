@@ -327,7 +327,7 @@ class ConsoleOperationsIT extends ConsoleFixture {
                 .isEqualTo(403);
         logIn(ann);
         browser.open(change);
-        browser.assertBlocked("Approve", "You cannot approve values that you wrote");
+        browser.assertBlocked("Approve", "You cannot approve a request that you submitted, or values that you wrote");
         browser.sees("Somebody who wrote none of them must approve it");
         String other = createPublisher("cem");
         assertThat(api(other, "GET", change, "").has("callerIsCoauthor")).isFalse();

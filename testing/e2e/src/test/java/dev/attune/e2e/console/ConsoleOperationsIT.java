@@ -328,7 +328,7 @@ class ConsoleOperationsIT extends ConsoleFixture {
         logIn(ann);
         browser.open(change);
         browser.assertBlocked("Approve", "You cannot approve a request that you submitted, or values that you wrote");
-        browser.sees("Somebody who wrote none of them must approve it");
+        browser.sees("Somebody else must approve it");
         String other = createPublisher("cem");
         assertThat(api(other, "GET", change, "").has("callerIsCoauthor")).isFalse();
         assertThat(api(other, "POST", change + "/approve", "").path("state").asString())

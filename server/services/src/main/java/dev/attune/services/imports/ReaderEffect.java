@@ -10,7 +10,9 @@ import dev.attune.config.resolve.EffectiveKeys;
 import dev.attune.config.resolve.FileName;
 import dev.attune.config.resolve.Layer;
 import dev.attune.config.settings.FileSettings;
+import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FlagSources;
 import dev.attune.model.kv.KeyValue;
@@ -81,8 +83,20 @@ public final class ReaderEffect {
         return names;
     }
 
-    /** Returns a file of the write through which an application gets another value; empty if all its values stay. */
+    /**
+     * Returns a file of the write through which an application gets another value; empty if all its values stay. Values that cannot be
+     * compared count as changed, so that such a change can still be read, closed and released.
+     */
     public Optional<Coordinate> findCause(String application) {
+        try {
+            return compare(application);
+        } catch (AttuneException e) {
+            if (e.code() != ErrorCode.TOO_LARGE && e.code() != ErrorCode.INVALID_ARGUMENT) throw e;
+            return changed.keySet().stream().findFirst();
+        }
+    }
+
+    private Optional<Coordinate> compare(String application) {
         Set<FileName> used = usesByReader.getOrDefault(application, Set.of());
         for (ChangedFile each : changed.values())
             if (used.contains(toName(each.file()))

@@ -114,6 +114,14 @@ final class RequiredApprovalsTest {
     }
 
     @Test
+    void contentThatCannotBeCompared_counts() {
+        share(LIMITS, "a: 1\n");
+        put("payments/app.yaml", IMPORT);
+
+        assertThat(count(LIMITS, "attune.import: not//a name\na: 1\n")).isEqualTo(2);
+    }
+
+    @Test
     void fileOfANacosGroup_countsForItsRecordedReader() {
         put("group/db.yaml", "a: 1\n");
         assertThat(count("group/db.yaml", "a: 9\n")).isZero();

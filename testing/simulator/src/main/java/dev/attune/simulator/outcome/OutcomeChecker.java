@@ -31,7 +31,7 @@ public final class OutcomeChecker {
             FileWrites writes = new FileWrites(file, history.writes(), evidence, violations::add, counts);
             new ContentRules(writes).check();
             writes.all().forEach(new ResponseRules(writes, evidence, history.conditions())::check);
-            writes.all().forEach(new RetryRules(writes)::check);
+            writes.all().forEach(new RequestIdRules(writes)::check);
             violations.addAll(checkCanaries(file, evidence));
             if (file.locked())
                 violations.add(new Violation(Violation.Kind.FILE_LOCKED, file.name() + " accepts no write"));

@@ -4,10 +4,10 @@ import dev.attune.simulator.check.Violation;
 import dev.attune.simulator.outcome.WriteResponse.Outcome;
 
 /** Checks a write that was sent again with its request id: it is stored at most once, and the retry has got its outcome (guarantee G4). */
-final class RetryRules {
+final class RequestIdRules {
     private final FileWrites writes;
 
-    RetryRules(FileWrites writes) {
+    RequestIdRules(FileWrites writes) {
         this.writes = writes;
     }
 

@@ -1,5 +1,7 @@
 package dev.attune.http;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.attune.api.problem.FieldErrors;
 import dev.attune.http.memory.HeapSizes;
 import dev.attune.model.AttuneException;
@@ -29,6 +31,7 @@ import tools.jackson.databind.cfg.CoercionInputShape;
 import tools.jackson.databind.cfg.MutableCoercionConfig;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.exc.InvalidNullException;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.json.JsonMapper;
@@ -61,6 +64,10 @@ public final class Json {
             .addModule(new SimpleModule().setDeserializerModifier(new PrimitiveModifier()))
             // Passes on the failures of TwoPassOutput.
             .disable(SerializationFeature.WRAP_EXCEPTIONS)
+            .build();
+
+    private static final JsonMapper REQUESTS = MAPPER.rebuild()
+            .withConfigOverride(List.class, list -> list.setNullHandling(JsonSetter.Value.forContentNulls(Nulls.FAIL)))
             .build();
 
     private static final JsonMapper EXACT_TYPES = BodyJsonFactory.mapper(StreamReadConstraints.defaults())
@@ -101,8 +108,17 @@ public final class Json {
 
     /** Reads a record or other value class; fails with {@code INVALID_ARGUMENT}. */
     public static <T> T read(Bytes json, Class<T> type) {
+        return read(MAPPER, json, type);
+    }
+
+    /** Works like {@link #read}, and also refuses null as an element of a list. */
+    static <T> T readRequest(Bytes json, Class<T> type) {
+        return read(REQUESTS, json, type);
+    }
+
+    private static <T> T read(JsonMapper mapper, Bytes json, Class<T> type) {
         try {
-            T value = MAPPER.readValue(json.unsafeArray(), type);
+            T value = mapper.readValue(json.unsafeArray(), type);
             if (value == null) throw malformed("JSON: null (expected: a value)", null);
             return value;
         } catch (JacksonException e) {
@@ -188,7 +204,8 @@ public final class Json {
             path = FieldErrors.extendPath(path, step.getPropertyName(), step.getIndex());
         Class<?> type = Objects.requireNonNullElse(mismatch.getTargetType(), Object.class);
         // Jackson has no exception type for an absent number or boolean.
-        if (String.valueOf(mismatch.getOriginalMessage()).startsWith("Cannot map `null`"))
+        if (mismatch instanceof InvalidNullException
+                || String.valueOf(mismatch.getOriginalMessage()).startsWith("Cannot map `null`"))
             return FieldErrors.describeMissing(path, type);
         return mismatch instanceof UnrecognizedPropertyException unknown
                 ? FieldErrors.describeUnknown(

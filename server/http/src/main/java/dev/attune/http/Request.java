@@ -211,7 +211,7 @@ public final class Request {
     /** Parses the body as JSON. Refuses a marked secret outside the content of a file. */
     public <T> T json(Class<T> type) {
         FreeTextChecker.checkBody(body);
-        return Json.read(body, type);
+        return Json.readRequest(body, type);
     }
 
     static long number(String name, String text) {

@@ -8,7 +8,9 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +31,28 @@ final class JsonFailureTest {
                 .hasMessageContaining(message)
                 .isInstanceOfSatisfying(
                         AttuneException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_ARGUMENT));
+    }
+
+    record Lists(List<Sample> samples, List<String> tags, Map<String, Object> free) {}
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"samples":[null]}  | samples[0] is missing (expected: an object)
+            {"tags":["a",null]} | tags[1] is missing (expected: a string)
+            """)
+    void nullInAListOfARequest_isAnInvalidArgument(String body, String message) {
+        assertThatThrownBy(() -> Json.readRequest(Bytes.utf8(body), Lists.class))
+                .hasMessageContaining(message)
+                .isInstanceOfSatisfying(
+                        AttuneException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_ARGUMENT));
+    }
+
+    @Test
+    void nullInStoredDataOrInAFreeValue_isRead() {
+        assertThat(Json.read(Bytes.utf8("{\"tags\":[null]}"), Lists.class).tags())
+                .containsOnlyNulls();
+        Lists request = Json.readRequest(Bytes.utf8("{\"tags\":null,\"free\":{\"a\":null,\"b\":[null]}}"), Lists.class);
+        assertThat(request.free()).containsEntry("a", null).containsEntry("b", Collections.singletonList(null));
     }
 
     @Test

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** The report of an instance that takes part in rollouts over HTTP. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ParticipantReport(
-        @Nullable List<@Nullable FileState> files, @Nullable Vote answer) {
+        @Nullable List<FileState> files, @Nullable Vote answer) {
     /** The outcome of one release. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record FileState(
@@ -15,7 +15,7 @@ public record ParticipantReport(
             long release,
             boolean applied,
             @Nullable String reason,
-            @Nullable List<@Nullable Key> keys) {}
+            @Nullable List<Key> keys) {}
 
     /** The effect of a changed key. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -26,7 +26,7 @@ final class ParticipantReportReader {
 
     static List<ClientFrame.FileState> readStates(ParticipantReport report) {
         return FileRequests.checked(() -> orEmpty(report.files()).stream()
-                .map(each -> toState(require("files", each)))
+                .map(ParticipantReportReader::toState)
                 .toList());
     }
 
@@ -40,7 +40,7 @@ final class ParticipantReportReader {
                 ? null
                 : new KeyReport(
                         file.keys().stream()
-                                .map(each -> toStatus(require("keys", each)))
+                                .map(ParticipantReportReader::toStatus)
                                 .toList(),
                         List.of(),
                         0);

@@ -16,6 +16,7 @@ import dev.attune.http.metrics.RequestMetrics;
 import dev.attune.model.AttuneException;
 import dev.attune.model.AttuneVersion;
 import dev.attune.model.session.ServerFrame;
+import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.server.api.HistoryRoutes;
 import dev.attune.server.api.KvRoutes;
 import dev.attune.server.api.LeaseRoutes;
@@ -116,6 +117,9 @@ public final class AttuneNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AttuneNode.class);
     private static final Duration DRAIN = Duration.ofSeconds(3);
+    // A stored write waits this long for its instances, and then needs a last transaction before it responds.
+    private static final Duration API_DRAIN =
+            Duration.ofMillis(WriteTimeouts.RESPONSE_MILLIS).plusSeconds(2);
     private static final long RETRY_MILLIS = 25;
     private static final int SESSION_CALLS_MAX = 1024;
 
@@ -655,7 +659,7 @@ public final class AttuneNode implements AutoCloseable {
         closed = true;
         instanceWiring.stop();
         connections.stopAccepting();
-        await(CompletableFuture.allOf(listener.shutdown(DRAIN), facades.shutdown(DRAIN)), DRAIN.plusSeconds(1));
+        await(CompletableFuture.allOf(listener.shutdown(API_DRAIN), facades.shutdown(DRAIN)), API_DRAIN.plusSeconds(1));
         await(instanceWiring.withdraw(), DRAIN);
         await(core.stepDown(), Duration.ofSeconds(3));
         formatMarker.update();

@@ -101,6 +101,8 @@ final class ErasureTest extends SharedNodeFixture {
                 .filteredOn(key -> !key.startsWith("audit/"))
                 .containsExactlyInAnyOrder(
                         "erased/origin/okapi", "erased/origin/okapi2", "erased/zoo", "rollout/zoo/count");
+        assertThat(find(before, "audit/request/zoo/")).isNotEmpty();
+        assertThat(find(after, "audit/request/zoo/")).isEmpty();
         assertSpared(before, after, "zoo2");
         ok("audit verify");
     }

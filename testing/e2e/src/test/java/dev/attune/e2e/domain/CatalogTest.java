@@ -40,7 +40,7 @@ final class CatalogTest extends SharedNodeFixture {
         assertThat(exits(1, "environment delete doomed")).contains("--with-files");
         ok("environment delete doomed --with-files");
         assertThat(ok("list")).doesNotContain("doomed");
-        assertThat(ok("list doomed")).contains("warning");
+        assertThat(exits(3, "list doomed")).contains("warning");
         exits(3, "environment describe doomed");
 
         ok("rollback doomed/orders/a.yaml 1");

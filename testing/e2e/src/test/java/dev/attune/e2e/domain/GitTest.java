@@ -230,7 +230,9 @@ final class GitTest extends SharedNodeFixture {
         ok("file delete saved/orders/old.yaml");
         String address = directory.resolve("saved").toUri().toString();
 
-        assertThat(exits(3, "environment commit svaed " + address)).contains("Nothing was committed");
+        assertThat(exits(3, "environment commit svaed " + address)).contains("There is no environment svaed");
+        ok("environment create unsaved");
+        assertThat(exits(3, "environment commit unsaved " + address)).contains("Nothing was committed");
         node.ok("", "environment", "commit", "saved", address, "--author", "Ben <ben@example.org>");
 
         try (Git git = open("saved")) {

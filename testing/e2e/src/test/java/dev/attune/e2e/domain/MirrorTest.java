@@ -96,6 +96,7 @@ final class MirrorTest extends SharedNodeFixture {
     void nacos_aFileIsDeletedOnlyWhenThatFileIsGone() throws Exception {
         String mirror;
         try (NacosStandIn nacos = new NacosStandIn(false)) {
+            ok("environment create paged");
             mirror = "apply paged " + nacos.start() + " --from nacos --prune";
             assertThat(exits(2, mirror + " --verify")).contains("nothing was compared");
             for (int i = 0; i < 105; i++) nacos.rows.add(new Row("", "f" + i + ".txt", "text", "x"));

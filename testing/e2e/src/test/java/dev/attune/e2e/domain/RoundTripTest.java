@@ -77,7 +77,7 @@ final class RoundTripTest {
 
         String planned = centre.ok("", "apply", "copy", "full.zip", "--dry-run");
         assertThat(planned).contains("new copy/orders/app.yaml", "canary", "\"owner\":\"ana\"");
-        assertThat(centre.ok("", "list", "copy")).doesNotContain("orders");
+        assertThat(centre.refused("", "list", "copy")).contains("There is no environment copy");
         centre.ok("", "apply", "copy", "full.zip", "--copy-secrets", "--replace-settings");
         centre.ok("", "environment", "export", "copy", "copy.zip");
 

@@ -3341,6 +3341,7 @@ export interface components {
             forecast?: components["schemas"]["VoteResponseKey"][];
             codedWarnings?: components["schemas"]["CodedWarning"][];
             checks?: string;
+            noCanary?: string;
             guards?: string[];
             abstained?: boolean;
         };

@@ -6,7 +6,7 @@ import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.instances.ConnectedReaders;
 import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.pipeline.WriteFacts.Forecast;
+import dev.attune.services.pipeline.CourseFacts.Forecast;
 import dev.attune.services.subscribe.ProposedWrite;
 import java.util.List;
 import java.util.Map;

@@ -114,7 +114,7 @@ public final class CheckedDelivery implements InstanceDelivery {
     @Override
     public PreparedWrite prepare(StoreView view, Order order) {
         WriteTurn turn = new WriteTurn(queue, applications, view, order);
-        WriteFactsReader facts = createFacts(view, order, turn);
+        CourseFactsReader facts = createFacts(view, order, turn);
         PreparedWrite write = turn.leaveIfRefused(() -> switch (awaitTurn(view, order, turn, facts)) {
             case Course.Store(boolean lacksVoters) -> prepareStore(view, order, facts.writes(), lacksVoters);
             case Course.Vote vote -> prepareVote(facts.toBallot(), facts.writes(), vote.inRollout());
@@ -148,14 +148,14 @@ public final class CheckedDelivery implements InstanceDelivery {
                         : Optional.empty()));
     }
 
-    private WriteFactsReader createFacts(StoreView view, Order order, WriteTurn turn) {
+    private CourseFactsReader createFacts(StoreView view, Order order, WriteTurn turn) {
         CanarySurvey canaries =
                 new CanarySurvey(survey, applications, order.plan().files());
-        return new WriteFactsReader(view, order, turn, rollouts, votes, canaries);
+        return new CourseFactsReader(view, order, turn, rollouts, votes, canaries);
     }
 
     /** Returns the course of a write whose turn has come, and tells its writer. Any other course ends the attempt. */
-    private Course.Proceed awaitTurn(StoreView view, Order order, WriteTurn turn, WriteFactsReader facts) {
+    private Course.Proceed awaitTurn(StoreView view, Order order, WriteTurn turn, CourseFactsReader facts) {
         turn.renew();
         while (true) {
             switch (new CourseChooser(order, facts).choose()) {

@@ -1,7 +1,7 @@
 /**
  * The course of a write: it waits for its turn, and is then stored, voted on, or tested on a canary.
  *
- * <p>{@code CourseChooser} chooses a {@code Course} from what the {@code WriteFactsReader} finds, and {@link dev.attune.services.delivery.CheckedDelivery} carries
+ * <p>{@code CourseChooser} chooses a {@code Course} from what the {@code CourseFactsReader} finds, and {@link dev.attune.services.delivery.CheckedDelivery} carries
  * it out. {@code PolledVotes} holds the vote, and {@code CheckedWrite} publishes. Only a write that is tested, whose outcome stays open, or that
  * restarts instances becomes a rollout.
  *

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Chooses the {@link Course} of every write and rollout from its facts, of which it reads the cheapest first; pure. */
-public record CourseChooser(InstanceDelivery.Order order, WriteFacts facts) {
+public record CourseChooser(InstanceDelivery.Order order, CourseFacts facts) {
     public Course choose() {
         return findDelay().orElseGet(this::chooseChecks);
     }
@@ -81,7 +81,7 @@ public record CourseChooser(InstanceDelivery.Order order, WriteFacts facts) {
             // The stage gives every affected application a canary, also one whose traffic would not justify it.
             if (facts.isBehind(Overlap.APPLICATIONS)) return new Course.Wait(Overlap.APPLICATIONS);
         }
-        WriteFacts.Forecast forecast = facts.forecast();
+        CourseFacts.Forecast forecast = facts.forecast();
         // The later votes of a tested write leave a silent instance out, and an atomic one must not.
         Optional<String> silence = forecast.votes().describeSilence(_ -> true);
         if (silence.isPresent() && order.strategy() == WriteStrategy.ATOMIC)

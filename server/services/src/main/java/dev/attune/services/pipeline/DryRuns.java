@@ -4,6 +4,7 @@ import dev.attune.api.warnings.CodedWarning;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.ReleaseMetadata;
+import dev.attune.config.release.RolloutLock;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.AttuneException;
@@ -46,6 +47,16 @@ public final class DryRuns {
         return transactions.run(view -> {
             ReleaseGate.AdmittedPlan plan = admitter.admitDraft(view, batch);
             return plan.listLocks().isEmpty() ? plan.toWrites() : plan.toWrites(ReleaseMetadata.WAITING);
+        });
+    }
+
+    /** Works like {@link #checkDraft}, for a release that follows at once. It would wait for an ordinary write, but a rollout refuses it. */
+    public PlannedWrites checkRelease(Batch batch) {
+        return transactions.run(view -> {
+            ReleaseGate.AdmittedPlan plan = admitter.admitDraft(view, batch);
+            boolean waits = plan.listLocks().stream().anyMatch(RolloutLock::isOfWrite)
+                    || !pipeline.delivery.collectWritesInFlight(view, plan).isEmpty();
+            return plan.toWrites(waits ? ReleaseMetadata.WAITING : 0);
         });
     }
 

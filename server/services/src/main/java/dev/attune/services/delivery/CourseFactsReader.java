@@ -7,9 +7,9 @@ import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.services.keyspace.StoreView;
 import dev.attune.services.pipeline.Course;
+import dev.attune.services.pipeline.CourseFacts;
 import dev.attune.services.pipeline.InstanceDelivery;
 import dev.attune.services.pipeline.PlannedWrites;
-import dev.attune.services.pipeline.WriteFacts;
 import dev.attune.services.rollouts.WriteRollouts;
 import dev.attune.services.subscribe.ProposedWrite;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Fetches the facts of one write in one attempt, each at its first use. Not thread-safe; blocks. */
-final class WriteFactsReader implements WriteFacts {
+final class CourseFactsReader implements CourseFacts {
     private final StoreView view;
     private final InstanceDelivery.Order order;
     private final WriteTurn turn;
@@ -30,7 +30,7 @@ final class WriteFactsReader implements WriteFacts {
     private @Nullable PlannedWrites writes;
     private @Nullable ProposedWrite proposal;
 
-    WriteFactsReader(
+    CourseFactsReader(
             StoreView view,
             InstanceDelivery.Order order,
             WriteTurn turn,

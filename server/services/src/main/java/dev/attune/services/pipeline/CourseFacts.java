@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What the course of one write depends on, apart from the write itself. Some facts take a query to other nodes; none changes anything. */
-public interface WriteFacts {
+public interface CourseFacts {
     /**
      * What the instances say about a write that is only proposed.
      *

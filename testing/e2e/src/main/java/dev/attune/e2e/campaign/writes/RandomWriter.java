@@ -24,7 +24,6 @@ final class RandomWriter {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String AWAITS_CANARY = "An earlier write is being tested on a canary";
     private static final long RETRY_MILLIS = 300;
-    private static final int RETRIES_MAX = 20;
 
     private final WorkloadContext context;
     private final EnvironmentLog log;
@@ -238,12 +237,15 @@ final class RandomWriter {
 
     /** Sends the request to any node, until the response is about the write and not only about this attempt. */
     private WriteResponse retry(String id, Mode mode, WorkloadFile file, Request request) throws InterruptedException {
-        for (int attempt = 0; attempt < RETRIES_MAX && !context.isOverdue(); attempt++) {
+        while (!context.isOverdue()) {
             TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
             WriteResponse response = send(drawNode(id), mode, file, request);
             boolean asksForRetry = response.outcome() == Outcome.UNKNOWN
                     || (response.outcome() == Outcome.BUSY && !response.text().matches("(?s)(409|412) .*"));
-            if (!asksForRetry) return response;
+            if (asksForRetry) continue;
+            // Without the first response, nobody may have seen that the write had a canary.
+            if (log.isProtected()) observeRollouts();
+            return response;
         }
         return WriteResponse.of(Outcome.UNKNOWN, "", "no retry has got an outcome");
     }

@@ -19,8 +19,7 @@ public interface ServerRuntime {
     Node start(Path directory) throws IOException, InterruptedException;
 
     /** Parses a file. Returns null if its format has no keys. */
-    @Nullable
-    Map<String, String> readKeys(String file, Bytes text);
+    @Nullable Map<String, String> readKeys(String file, Bytes text);
 
     /** Returns the content of a file with a key set. */
     Bytes setKey(String file, Bytes text, String key, String value);

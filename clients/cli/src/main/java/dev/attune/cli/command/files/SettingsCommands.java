@@ -62,12 +62,10 @@ public final class SettingsCommands {
                 arity = "1",
                 paramLabel = "true|false",
                 description = "Whether other applications may import the file.")
-        @Nullable
-        Boolean shared;
+        @Nullable Boolean shared;
 
         @Option(names = "--owner", paramLabel = "NAME", description = "Who is responsible for the file.")
-        @Nullable
-        String owner;
+        @Nullable String owner;
 
         @Option(names = "--tag", paramLabel = "TAG", description = "Replace all tags with these. Repeatable.")
         List<String> tags = new ArrayList<>();
@@ -76,16 +74,14 @@ public final class SettingsCommands {
                 names = "--schema",
                 paramLabel = "FILE",
                 description = "A JSON Schema file of the same application to validate against.")
-        @Nullable
-        String schema;
+        @Nullable String schema;
 
         @Option(
                 names = "--format",
                 paramLabel = "NAME",
                 description =
                         "The format of the next releases: properties, yaml, json, toml, xml, text or binary. '' selects by extension.")
-        @Nullable
-        String format;
+        @Nullable String format;
 
         @Option(
                 names = "--environment-key",
@@ -143,38 +139,32 @@ public final class SettingsCommands {
         String environment = "";
 
         @Option(names = "--approvals", paramLabel = "N", description = "How many people must approve a change.")
-        @Nullable
-        Integer approvals;
+        @Nullable Integer approvals;
 
         @Option(
                 names = "--keep-releases",
                 paramLabel = "N",
                 description = "Keep at least N releases of each file; 0 keeps all.")
-        @Nullable
-        Integer keepReleases;
+        @Nullable Integer keepReleases;
 
         @Option(names = "--keep-days", paramLabel = "N", description = "Keep releases for at least N days.")
-        @Nullable
-        Integer keepDays;
+        @Nullable Integer keepDays;
 
         @Option(
                 names = "--freeze",
                 paramLabel = "FROM..TO",
                 description =
                         "Forbid releases in this period: now..now+6h or 2026-12-24..2026-12-27. A date means that day's start.")
-        @Nullable
-        String freeze;
+        @Nullable String freeze;
 
         @Option(names = "--reason", paramLabel = "TEXT", description = "The freeze's reason, shown to writers.")
-        @Nullable
-        String reason;
+        @Nullable String reason;
 
         @Option(
                 names = "--app-approvals",
                 paramLabel = "APP=N",
                 description = "Override --approvals for one application; APP= removes that. Repeatable.")
-        @Nullable
-        Map<String, String> applicationApprovals;
+        @Nullable Map<String, String> applicationApprovals;
 
         @Option(
                 names = "--untested-key",
@@ -197,65 +187,56 @@ public final class SettingsCommands {
                 paramLabel = "APP/POLICY",
                 description =
                         "A tuning policy that may turn its flag off past approvals and freezes; '' for none. Replaces the earlier list. Repeatable.")
-        @Nullable
-        List<String> emergencyPolicies;
+        @Nullable List<String> emergencyPolicies;
 
         @Option(
                 names = "--restart",
                 negatable = true,
                 description = "Let rollouts restart the instances on which a changed key is not live.")
-        @Nullable
-        Boolean restart;
+        @Nullable Boolean restart;
 
         @Option(
                 names = "--strategy",
                 paramLabel = "NAME",
                 description = "The default strategy: checked (the instances vote first) or immediate.")
-        @Nullable
-        String strategy;
+        @Nullable String strategy;
 
         @Option(
                 names = "--vote-timeout",
                 paramLabel = "SECONDS",
                 description = "How long a write waits for an instance's vote (default: 2).")
-        @Nullable
-        Integer voteSeconds;
+        @Nullable Integer voteSeconds;
 
         @Option(
                 names = "--bake-time",
                 paramLabel = "DURATION",
                 description =
                         "How long Attune compares an application with the time before a write: 3m to 1h, or off (default: 5m).")
-        @Nullable
-        String bakeTime;
+        @Nullable String bakeTime;
 
         @Option(
                 names = "--bake-undo",
                 negatable = true,
                 description = "Let Attune undo a write after which an application is clearly worse.")
-        @Nullable
-        Boolean bakeUndo;
+        @Nullable Boolean bakeUndo;
 
         @Option(
                 names = "--tuning-per-hour",
                 paramLabel = "N",
                 description = "Maximum automatic changes per hour in the environment (default: 60).")
-        @Nullable
-        Integer tuningPerHour;
+        @Nullable Integer tuningPerHour;
 
         @Option(
                 names = "--tuning-per-app-hour",
                 paramLabel = "N",
                 description = "Maximum automatic changes per hour in one application (default: 20).")
-        @Nullable
-        Integer tuningPerApplicationHour;
+        @Nullable Integer tuningPerApplicationHour;
 
         @Option(
                 names = "--tuning-in-progress",
                 paramLabel = "N",
                 description = "Maximum concurrent automatic changes (default: 3).")
-        @Nullable
-        Integer tuningInProgress;
+        @Nullable Integer tuningInProgress;
 
         @Override
         public Integer call() {

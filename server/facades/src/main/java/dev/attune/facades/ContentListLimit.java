@@ -1,6 +1,6 @@
 package dev.attune.facades;
 
-import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.base.memory.NodeLimits;
 
 /** Limits a response that lists the contents of many files. */
 public final class ContentListLimit {

@@ -11,7 +11,7 @@ import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.services.instances.InstanceRegistry;
-import dev.attune.services.subscribe.Follower;
+import dev.attune.services.instances.subscribe.routes.Follower;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.attune.facades;
 
 import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.config.resolve.ExpansionLimit;
-import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.base.memory.NodeLimits;
 import java.util.HexFormat;
 import java.util.Map;
 

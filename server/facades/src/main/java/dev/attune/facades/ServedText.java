@@ -9,7 +9,7 @@ import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.Placeholders;
 import dev.attune.model.text.TextFile;
 import dev.attune.model.text.UnreadableTextException;
-import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.base.memory.NodeLimits;
 
 /** Renders a file's content for clients that parse it themselves. */
 public final class ServedText {

@@ -6,7 +6,7 @@ import dev.attune.server.options.ConsensusOptions;
 import dev.attune.server.options.Engine;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.services.auth.TokenService;
-import dev.attune.services.cluster.Member;
+import dev.attune.services.base.cluster.Member;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,7 +1,7 @@
 package dev.attune.server;
 
 import dev.attune.model.text.TextFile;
-import dev.attune.services.autopilot.PrometheusServer;
+import dev.attune.services.node.autopilot.PrometheusServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

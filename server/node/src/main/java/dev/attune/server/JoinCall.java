@@ -10,7 +10,7 @@ import dev.attune.http.Json;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.server.options.NodeOptions;
-import dev.attune.services.cluster.Member;
+import dev.attune.services.base.cluster.Member;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.attune.server;
 
 import dev.attune.http.Json;
 import dev.attune.model.text.UrlCredentials;
-import dev.attune.services.audit.WriteLog;
+import dev.attune.services.base.audit.WriteLog;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.attune.server;
 
-import dev.attune.services.cluster.Placement;
+import dev.attune.services.base.cluster.Placement;
 import picocli.CommandLine.Option;
 
 /** The options for read replicas and for the distribution of clients. */

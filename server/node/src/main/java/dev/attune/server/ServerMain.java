@@ -15,7 +15,7 @@ import dev.attune.server.node.FacadeOptions;
 import dev.attune.server.node.Restore;
 import dev.attune.server.node.WitnessNode;
 import dev.attune.server.options.NodeOptions;
-import dev.attune.services.autopilot.PrometheusServer;
+import dev.attune.services.node.autopilot.PrometheusServer;
 import dev.attune.signals.series.Steps;
 import java.io.IOException;
 import java.io.PrintWriter;

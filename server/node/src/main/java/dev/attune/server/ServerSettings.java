@@ -17,7 +17,7 @@ import dev.attune.server.options.Engine;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.server.options.Quorums;
 import dev.attune.services.auth.TokenService;
-import dev.attune.services.cluster.Member;
+import dev.attune.services.base.cluster.Member;
 import dev.attune.signals.series.Steps;
 import dev.attune.transport.PeerTls;
 import java.io.IOException;

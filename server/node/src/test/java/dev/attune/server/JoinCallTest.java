@@ -10,7 +10,7 @@ import dev.attune.server.api.SharedNodeFixture;
 import dev.attune.server.datadir.DataDirectory;
 import dev.attune.server.node.AttuneNode;
 import dev.attune.server.options.NodeOptions;
-import dev.attune.services.cluster.Member;
+import dev.attune.services.base.cluster.Member;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,7 +2,7 @@ package dev.attune.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.services.audit.WriteLog;
+import dev.attune.services.base.audit.WriteLog;
 import java.time.Instant;
 import java.util.List;
 import java.util.logging.Level;

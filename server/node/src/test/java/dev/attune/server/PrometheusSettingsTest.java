@@ -2,7 +2,7 @@ package dev.attune.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.attune.services.autopilot.PrometheusServer;
+import dev.attune.services.node.autopilot.PrometheusServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

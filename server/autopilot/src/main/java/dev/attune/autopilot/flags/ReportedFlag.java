@@ -9,10 +9,10 @@ import dev.attune.config.resolve.FileName;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FlagSources;
 import dev.attune.model.flags.FlagVersion;
+import dev.attune.services.base.keyspace.StoreView;
 import dev.attune.services.files.FileSnapshot;
-import dev.attune.services.flags.FlagReaders;
-import dev.attune.services.imports.ImportGraph;
-import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.files.imports.ImportGraph;
+import dev.attune.services.instances.flags.FlagReaders;
 import java.util.Optional;
 
 /** A definition of a flag that an application has reported, as one view of the store has it. Not thread-safe; blocks. */

@@ -7,15 +7,15 @@ import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.coordinate.RolloutControl;
-import dev.attune.services.audit.Audit;
+import dev.attune.services.base.audit.Audit;
+import dev.attune.services.delivery.rollouts.RolloutService;
 import dev.attune.services.files.FileSnapshot;
-import dev.attune.services.flags.FlagFinding;
-import dev.attune.services.pipeline.Batch;
-import dev.attune.services.pipeline.Clearance;
-import dev.attune.services.pipeline.DeliveryRequest;
-import dev.attune.services.pipeline.FileEdit;
-import dev.attune.services.pipeline.WritePipeline;
-import dev.attune.services.rollouts.RolloutService;
+import dev.attune.services.instances.flags.FlagFinding;
+import dev.attune.services.write.WritePipeline;
+import dev.attune.services.write.course.DeliveryRequest;
+import dev.attune.services.write.edits.Batch;
+import dev.attune.services.write.edits.Clearance;
+import dev.attune.services.write.edits.FileEdit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -63,7 +63,7 @@ public final class VariantRollback {
                         CALLER.name(), done.describe(), audit.millis(), ReleaseMetadata.ANY_BASE)
                 .asRollback();
         Operation record = audit.record(CALLER.name(), "file.rollback", edit.auditTarget(), metadata.message());
-        pipeline.decide(
+        pipeline.submit(
                         file.view(),
                         Batch.ofOne(edit, metadata, Clearance.FULL),
                         DeliveryRequest.direct(WriteStrategy.IMMEDIATE, ""))

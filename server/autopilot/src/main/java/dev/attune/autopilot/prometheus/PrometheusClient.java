@@ -9,7 +9,7 @@ import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
-import dev.attune.services.autopilot.PrometheusServer;
+import dev.attune.services.node.autopilot.PrometheusServer;
 import dev.attune.signals.series.ExternalQuery;
 import dev.attune.signals.series.PromQlTemplate;
 import java.math.BigDecimal;

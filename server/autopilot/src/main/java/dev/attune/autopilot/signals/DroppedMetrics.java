@@ -1,9 +1,9 @@
 package dev.attune.autopilot.signals;
 
 import dev.attune.api.health.Finding;
-import dev.attune.services.problems.OpenProblem;
-import dev.attune.services.problems.ProblemScope;
-import dev.attune.services.problems.ProblemSource;
+import dev.attune.services.base.problems.OpenProblem;
+import dev.attune.services.base.problems.ProblemScope;
+import dev.attune.services.base.problems.ProblemSource;
 import java.util.ArrayList;
 import java.util.List;
 

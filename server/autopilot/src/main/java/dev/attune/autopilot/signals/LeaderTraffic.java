@@ -3,7 +3,7 @@ package dev.attune.autopilot.signals;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.release.ReadingApplication;
 import dev.attune.health.work.TrafficLog;
-import dev.attune.services.autopilot.TrafficSource;
+import dev.attune.services.instances.traffic.TrafficSource;
 import dev.attune.signals.series.ExternalQuery;
 import dev.attune.signals.series.Reading;
 import dev.attune.signals.series.Steps;

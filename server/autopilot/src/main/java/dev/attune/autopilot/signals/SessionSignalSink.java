@@ -4,7 +4,7 @@ import dev.attune.access.Principal;
 import dev.attune.model.AttuneException;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.session.ClientFrame;
-import dev.attune.services.autopilot.InstanceMetricSink;
+import dev.attune.services.node.autopilot.InstanceMetricSink;
 import java.util.List;
 import java.util.TreeMap;
 import org.slf4j.Logger;

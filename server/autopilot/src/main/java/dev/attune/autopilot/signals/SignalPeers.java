@@ -7,7 +7,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
-import dev.attune.services.autopilot.PeerChannel;
+import dev.attune.services.node.autopilot.PeerChannel;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -12,8 +12,8 @@ import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
+import dev.attune.services.base.keyspace.EditedValue;
 import dev.attune.services.files.FileRequests;
-import dev.attune.services.keyspace.EditedValue;
 import java.util.concurrent.CompletableFuture;
 
 /** The REST routes for an application's metric settings. */

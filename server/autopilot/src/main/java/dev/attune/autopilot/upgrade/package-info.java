@@ -1,4 +1,4 @@
-/** The tuning steps of the one-time migration; see {@link dev.attune.services.upgrade}. */
+/** The tuning steps of the one-time migration; see {@link dev.attune.services.node.upgrade}. */
 @NullMarked
 package dev.attune.autopilot.upgrade;
 

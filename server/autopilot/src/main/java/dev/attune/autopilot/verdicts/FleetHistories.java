@@ -8,7 +8,7 @@ import dev.attune.health.guards.StageReadings.Change;
 import dev.attune.health.guards.TrafficHistory;
 import dev.attune.health.work.Period;
 import dev.attune.health.work.Reference;
-import dev.attune.services.autopilot.TrafficSource;
+import dev.attune.services.instances.traffic.TrafficSource;
 import dev.attune.signals.series.Steps;
 import java.util.HashMap;
 import java.util.Map;

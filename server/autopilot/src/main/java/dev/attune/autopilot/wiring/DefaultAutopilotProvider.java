@@ -1,7 +1,7 @@
 package dev.attune.autopilot.wiring;
 
-import dev.attune.services.autopilot.Autopilot;
-import dev.attune.services.autopilot.AutopilotProvider;
+import dev.attune.services.node.autopilot.Autopilot;
+import dev.attune.services.node.autopilot.AutopilotProvider;
 
 /** The entry point of this module. */
 public final class DefaultAutopilotProvider implements AutopilotProvider {

@@ -1,4 +1,4 @@
-/** Wires the autopilot, and offers it to a node as an {@link dev.attune.services.autopilot.AutopilotProvider}. */
+/** Wires the autopilot, and offers it to a node as an {@link dev.attune.services.node.autopilot.AutopilotProvider}. */
 @NullMarked
 package dev.attune.autopilot.wiring;
 

@@ -12,7 +12,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.FreeText;
 import dev.attune.model.text.TextFile;
-import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.base.memory.NodeLimits;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.attune.facades.consul;
 import dev.attune.http.Request;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import dev.attune.services.keyspace.Keyspace;
+import dev.attune.services.base.keyspace.Keyspace;
 import dev.attune.store.WatchEvents;
 import dev.attune.store.WatchMessage;
 import dev.attune.store.WatchSink;

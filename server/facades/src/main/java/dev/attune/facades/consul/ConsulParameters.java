@@ -7,7 +7,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.text.DurationText;
-import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.ReadLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import dev.attune.http.Reply;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
-import dev.attune.services.keys.GrpcKeepAliveStream;
+import dev.attune.services.base.keys.GrpcKeepAliveStream;
 import java.io.ByteArrayOutputStream;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;

@@ -7,7 +7,7 @@ import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.ReadLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

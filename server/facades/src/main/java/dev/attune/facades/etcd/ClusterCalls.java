@@ -15,7 +15,7 @@ import dev.attune.http.Authorizer;
 import dev.attune.http.Problems;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import dev.attune.services.keys.KeyService;
+import dev.attune.services.base.keys.KeyService;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -8,7 +8,7 @@ import dev.attune.http.grpc.GrpcStatus;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
-import dev.attune.services.keyspace.Keyspace;
+import dev.attune.services.base.keyspace.Keyspace;
 import dev.attune.store.CommandCheck;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import dev.attune.http.grpc.GrpcMethod;
 import dev.attune.http.grpc.ServerCall;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import dev.attune.services.facade.Services;
+import dev.attune.services.node.facade.Services;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Ends a stream with {@code no leader} when this node has none, so that the client moves to another node. */

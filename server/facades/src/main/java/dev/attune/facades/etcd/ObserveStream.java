@@ -5,7 +5,7 @@ import dev.attune.facades.etcd.wire.LeaderResponse;
 import dev.attune.http.grpc.GrpcMethod;
 import dev.attune.http.grpc.ServerCall;
 import dev.attune.http.memory.MemoryPool;
-import dev.attune.services.keys.KeyService;
+import dev.attune.services.base.keys.KeyService;
 import dev.attune.store.CommandResult;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;

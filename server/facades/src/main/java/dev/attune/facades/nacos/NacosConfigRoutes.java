@@ -11,7 +11,7 @@ import dev.attune.http.Route;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
-import dev.attune.services.concurrent.CallerDeadline;
+import dev.attune.services.base.concurrent.CallerDeadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

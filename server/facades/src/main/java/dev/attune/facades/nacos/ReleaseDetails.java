@@ -1,7 +1,7 @@
 package dev.attune.facades.nacos;
 
 import dev.attune.facades.ReleaseMessage;
-import dev.attune.services.files.FileView;
+import dev.attune.services.files.read.FileView;
 
 /**
  * What responses report about the release of a configuration.

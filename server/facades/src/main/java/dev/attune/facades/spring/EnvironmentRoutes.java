@@ -22,7 +22,7 @@ import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.Placeholders;
-import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.base.memory.NodeLimits;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -8,7 +8,7 @@ import dev.attune.http.Json;
 import dev.attune.model.config.MergedKeys;
 import dev.attune.model.config.PackedKeys;
 import dev.attune.model.config.Placeholders;
-import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.base.memory.NodeLimits;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.HashMap;

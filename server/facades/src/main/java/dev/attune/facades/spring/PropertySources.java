@@ -18,7 +18,7 @@ import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.PackedKeys;
-import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.base.memory.NodeLimits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -18,7 +18,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Audience;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.services.auth.Callers;
-import dev.attune.services.publish.WriteOptions;
+import dev.attune.services.write.publish.WriteOptions;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;

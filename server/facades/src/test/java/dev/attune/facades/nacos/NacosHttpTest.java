@@ -10,7 +10,7 @@ import dev.attune.http.Json;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
-import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.ReadLevel;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

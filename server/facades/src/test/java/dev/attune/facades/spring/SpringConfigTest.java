@@ -9,7 +9,7 @@ import dev.attune.harness.rest.RestClient;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Audience;
 import dev.attune.model.config.Coordinate;
-import dev.attune.services.publish.WriteOptions;
+import dev.attune.services.write.publish.WriteOptions;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

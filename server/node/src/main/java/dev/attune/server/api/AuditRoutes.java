@@ -20,8 +20,8 @@ import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
-import dev.attune.services.audit.AuditTrail;
-import dev.attune.services.keyspace.EditedValue;
+import dev.attune.services.base.audit.AuditTrail;
+import dev.attune.services.base.keyspace.EditedValue;
 
 /** The audit records over HTTP, for administrators. */
 public final class AuditRoutes implements Routes {

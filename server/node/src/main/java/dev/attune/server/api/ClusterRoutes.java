@@ -14,12 +14,12 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import dev.attune.services.cluster.ClusterService;
-import dev.attune.services.cluster.ClusterStatus;
-import dev.attune.services.cluster.DrainService;
-import dev.attune.services.cluster.Member;
-import dev.attune.services.cluster.RebalanceService;
-import dev.attune.services.cluster.RestoreService;
+import dev.attune.services.base.cluster.ClusterService;
+import dev.attune.services.base.cluster.ClusterStatus;
+import dev.attune.services.base.cluster.DrainService;
+import dev.attune.services.base.cluster.Member;
+import dev.attune.services.base.cluster.RebalanceService;
+import dev.attune.services.base.cluster.RestoreService;
 
 /** The cluster: status, members, leadership, backup. */
 public final class ClusterRoutes implements Routes {

@@ -13,9 +13,9 @@ import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
-import dev.attune.services.history.HistoryCompactor;
-import dev.attune.services.history.HistorySettings;
-import dev.attune.services.keyspace.EditedValue;
+import dev.attune.services.base.compaction.HistoryCompactor;
+import dev.attune.services.base.compaction.HistorySettings;
+import dev.attune.services.base.keyspace.EditedValue;
 
 /** The routes for history retention and immediate compaction. */
 public final class HistoryRoutes implements Routes {

@@ -14,8 +14,8 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import dev.attune.services.keys.KeyService;
-import dev.attune.services.keyspace.LeaseTracker;
+import dev.attune.services.base.keys.KeyService;
+import dev.attune.services.base.keyspace.LeaseTracker;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 

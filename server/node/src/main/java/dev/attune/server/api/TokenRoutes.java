@@ -33,7 +33,7 @@ import dev.attune.services.auth.LoginSource;
 import dev.attune.services.auth.Scope;
 import dev.attune.services.auth.TokenRecord;
 import dev.attune.services.auth.TokenService;
-import dev.attune.services.keyspace.EditedValue;
+import dev.attune.services.base.keyspace.EditedValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

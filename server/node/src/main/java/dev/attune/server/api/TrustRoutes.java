@@ -18,7 +18,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.services.auth.Scope;
 import dev.attune.services.auth.TrustRule;
 import dev.attune.services.auth.TrustService;
-import dev.attune.services.keyspace.EditedValue;
+import dev.attune.services.base.keyspace.EditedValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

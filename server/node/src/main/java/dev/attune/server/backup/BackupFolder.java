@@ -1,7 +1,7 @@
 package dev.attune.server.backup;
 
 import dev.attune.model.os.PrivatePaths;
-import dev.attune.services.cluster.ClusterService;
+import dev.attune.services.base.cluster.ClusterService;
 import dev.attune.storage.disk.DiskRoom;
 import dev.attune.storage.disk.FileDisk;
 import dev.attune.storage.snapshot.CheckedSnapshotReader;

@@ -4,7 +4,7 @@ import dev.attune.consensus.BufferSizes;
 import dev.attune.model.os.PrivatePaths;
 import dev.attune.server.options.Engine;
 import dev.attune.server.options.NodeOptions;
-import dev.attune.services.cluster.Member;
+import dev.attune.services.base.cluster.Member;
 import dev.attune.storage.revisions.DamagedStoreException;
 import dev.attune.storage.revisions.MvRevisionStore;
 import dev.attune.storage.revisions.RevisionOptions;

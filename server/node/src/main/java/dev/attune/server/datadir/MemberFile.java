@@ -2,7 +2,7 @@ package dev.attune.server.datadir;
 
 import dev.attune.consensus.MemberId;
 import dev.attune.model.text.TextFile;
-import dev.attune.services.cluster.Member;
+import dev.attune.services.base.cluster.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.attune.server.datadir;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.text.OptionFile;
 import dev.attune.server.options.Engine;
-import dev.attune.services.cluster.DataFormat;
+import dev.attune.services.base.cluster.DataFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.server.membership.PeerCalls;
 import dev.attune.server.state.StateHost;
-import dev.attune.services.keyspace.LeaseTracker;
+import dev.attune.services.base.keyspace.LeaseTracker;
 import dev.attune.store.Command;
 import dev.attune.store.CommandCodec;
 import dev.attune.store.LeaseClock;

@@ -5,7 +5,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.auth.LoginService;
 import dev.attune.services.auth.LoginSource;
-import dev.attune.services.problems.TaskFailures;
+import dev.attune.services.base.problems.TaskFailures;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;

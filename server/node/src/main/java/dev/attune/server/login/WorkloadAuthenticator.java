@@ -8,7 +8,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.services.auth.TokenService;
 import dev.attune.services.auth.TrustRule;
 import dev.attune.services.auth.TrustService;
-import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.ReadLevel;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.attune.server.membership;
 
 import dev.attune.consensus.MemberId;
-import dev.attune.services.cluster.Member;
+import dev.attune.services.base.cluster.Member;
 import dev.attune.transport.AddressBook;
 import java.net.InetSocketAddress;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.attune.server.membership;
 
 import dev.attune.consensus.MemberId;
-import dev.attune.services.cluster.ClusterOperations;
-import dev.attune.services.cluster.ClusterStatus;
-import dev.attune.services.cluster.MemberHealth;
-import dev.attune.services.cluster.Substitutes;
+import dev.attune.services.base.cluster.ClusterOperations;
+import dev.attune.services.base.cluster.ClusterStatus;
+import dev.attune.services.base.cluster.MemberHealth;
+import dev.attune.services.base.cluster.Substitutes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

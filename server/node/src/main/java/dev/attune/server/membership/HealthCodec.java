@@ -2,7 +2,7 @@ package dev.attune.server.membership;
 
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
-import dev.attune.services.cluster.MemberHealth;
+import dev.attune.services.base.cluster.MemberHealth;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package dev.attune.server.membership;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.model.kv.Operation;
-import dev.attune.services.cluster.Member;
+import dev.attune.services.base.cluster.Member;
 import dev.attune.store.Command;
 import dev.attune.store.CommandCodec;
 import java.util.Optional;

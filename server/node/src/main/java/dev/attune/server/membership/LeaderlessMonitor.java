@@ -4,7 +4,7 @@ import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.server.membership.LeaderlessRule.Action;
 import dev.attune.server.membership.LeaderlessRule.Elsewhere;
-import dev.attune.services.cluster.Member;
+import dev.attune.services.base.cluster.Member;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

@@ -3,7 +3,7 @@ package dev.attune.server.membership;
 import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.ReplicatedLog;
-import dev.attune.services.cluster.MemberHealth;
+import dev.attune.services.base.cluster.MemberHealth;
 import dev.attune.storage.disk.DiskRoom;
 import dev.attune.storage.log.SyncTimer;
 import java.nio.file.Path;

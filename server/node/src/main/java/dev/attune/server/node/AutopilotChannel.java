@@ -1,7 +1,7 @@
 package dev.attune.server.node;
 
 import dev.attune.consensus.MemberId;
-import dev.attune.services.autopilot.PeerChannel;
+import dev.attune.services.node.autopilot.PeerChannel;
 import dev.attune.transport.PeerTransport;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -8,7 +8,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.metrics.RequestMetrics;
 import dev.attune.server.datadir.FailureMessages;
 import dev.attune.server.state.NodeThreads;
-import dev.attune.services.facade.Services;
+import dev.attune.services.node.facade.Services;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.attune.server.node;
 
 import dev.attune.http.HttpOptions;
-import dev.attune.services.facade.ForeignProtocol;
+import dev.attune.services.node.facade.ForeignProtocol;
 import java.util.Map;
 import java.util.Optional;
 

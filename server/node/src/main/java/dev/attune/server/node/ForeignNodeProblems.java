@@ -2,9 +2,9 @@ package dev.attune.server.node;
 
 import dev.attune.api.health.Finding;
 import dev.attune.consensus.MemberId;
-import dev.attune.services.problems.OpenProblem;
-import dev.attune.services.problems.ProblemScope;
-import dev.attune.services.problems.ProblemSource;
+import dev.attune.services.base.problems.OpenProblem;
+import dev.attune.services.base.problems.ProblemScope;
+import dev.attune.services.base.problems.ProblemSource;
 import dev.attune.transport.ForeignNodes;
 import java.util.List;
 

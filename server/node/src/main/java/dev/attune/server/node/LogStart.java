@@ -17,7 +17,7 @@ import dev.attune.consensus.raft.RaftSeed;
 import dev.attune.server.datadir.DataDirectory;
 import dev.attune.server.options.Engine;
 import dev.attune.server.options.NodeOptions;
-import dev.attune.services.cluster.Member;
+import dev.attune.services.base.cluster.Member;
 import dev.attune.storage.log.LogOptions;
 import dev.attune.transport.PeerQuestions;
 import dev.attune.transport.PeerTransport;

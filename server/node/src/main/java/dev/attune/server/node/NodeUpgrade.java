@@ -2,7 +2,7 @@ package dev.attune.server.node;
 
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import dev.attune.services.upgrade.MigrationRunner;
+import dev.attune.services.node.upgrade.MigrationRunner;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.attune.server.node;
 
 import dev.attune.http.RouteTable;
-import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.files.secrets.Secrets;
 import dev.attune.services.notify.NotificationRoutes;
 import dev.attune.services.notify.NotificationService;
 import dev.attune.services.notify.delivery.NotificationLoop;
 import dev.attune.services.notify.delivery.NotificationMetrics;
 import dev.attune.services.notify.delivery.NotificationSender;
-import dev.attune.services.secrets.Secrets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;

@@ -2,7 +2,7 @@ package dev.attune.server.options;
 
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.paxos.quorum.QuorumSystem;
-import dev.attune.services.cluster.Placement;
+import dev.attune.services.base.cluster.Placement;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;

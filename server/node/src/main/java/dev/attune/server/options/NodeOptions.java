@@ -2,7 +2,7 @@ package dev.attune.server.options;
 
 import dev.attune.consensus.MemberId;
 import dev.attune.http.HttpOptions;
-import dev.attune.services.cluster.Member;
+import dev.attune.services.base.cluster.Member;
 import dev.attune.transport.PeerTls;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,7 +4,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
-import dev.attune.services.cluster.RestoreService;
+import dev.attune.services.base.cluster.RestoreService;
 import dev.attune.store.CommandResult;
 import java.util.Map;
 import java.util.Objects;

@@ -4,11 +4,11 @@ import dev.attune.http.memory.Reservation;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.rollout.Answer;
 import dev.attune.model.session.ClientFrame;
+import dev.attune.services.delivery.votes.VoterConnection;
+import dev.attune.services.delivery.votes.Voters;
 import dev.attune.services.instances.InstanceRegistry;
-import dev.attune.services.rollouts.VoterConnection;
-import dev.attune.services.rollouts.Voters;
-import dev.attune.services.subscribe.SubscriptionService;
-import dev.attune.services.subscribe.SubscriptionSink;
+import dev.attune.services.instances.subscribe.SubscriptionService;
+import dev.attune.services.instances.subscribe.SubscriptionSink;
 import java.util.function.Function;
 
 /** An instance that has subscribed on a session. It counts as connected at once, and gets its configuration when it is admitted. Thread-safe. */

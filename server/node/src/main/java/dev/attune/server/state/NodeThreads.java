@@ -1,8 +1,8 @@
 package dev.attune.server.state;
 
 import dev.attune.http.WorkerPool;
-import dev.attune.services.concurrent.Futures;
-import dev.attune.services.problems.TaskFailures;
+import dev.attune.services.base.concurrent.Futures;
+import dev.attune.services.base.problems.TaskFailures;
 import io.vertx.core.Context;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;

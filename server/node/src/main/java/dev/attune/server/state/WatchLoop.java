@@ -1,6 +1,6 @@
 package dev.attune.server.state;
 
-import dev.attune.services.keyspace.Keyspace;
+import dev.attune.services.base.keyspace.Keyspace;
 import dev.attune.store.Store;
 import dev.attune.store.WatchHub;
 import dev.attune.store.WatchSink;

@@ -13,7 +13,7 @@ import dev.attune.config.promotion.KeyDifference;
 import dev.attune.config.promotion.KeyPromotion;
 import dev.attune.config.schema.FileSchema;
 import dev.attune.model.Bytes;
-import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.base.memory.NodeLimits;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import dev.attune.services.cluster.ClusterService;
-import dev.attune.services.cluster.MemberHealth;
+import dev.attune.services.base.cluster.ClusterService;
+import dev.attune.services.base.cluster.MemberHealth;
 import dev.attune.storage.disk.FileDisk;
 import dev.attune.storage.snapshot.CheckedSnapshotWriter;
 import dev.attune.storage.snapshot.SnapshotHeader;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.attune.http.metrics.MetricsText;
 import dev.attune.server.state.NodeThreads;
-import dev.attune.services.concurrent.IndependentSteps;
+import dev.attune.services.base.concurrent.IndependentSteps;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -14,7 +14,7 @@ import dev.attune.services.auth.LoginSource;
 import dev.attune.services.auth.Scope;
 import dev.attune.services.auth.TokenRecord;
 import dev.attune.services.auth.TokenService;
-import dev.attune.services.keyspace.StoreKeyspace;
+import dev.attune.services.base.keyspace.StoreKeyspace;
 import dev.attune.signals.series.Steps;
 import dev.attune.store.Command;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import dev.attune.server.datadir.FileTree;
 import dev.attune.server.options.Engine;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.services.auth.TokenService;
-import dev.attune.services.cluster.Member;
+import dev.attune.services.base.cluster.Member;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

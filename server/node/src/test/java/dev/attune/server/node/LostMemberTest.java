@@ -7,7 +7,7 @@ import dev.attune.ports.Ports;
 import dev.attune.server.options.Engine;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.services.auth.TokenService;
-import dev.attune.services.cluster.Member;
+import dev.attune.services.base.cluster.Member;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

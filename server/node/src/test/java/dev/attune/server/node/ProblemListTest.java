@@ -16,7 +16,7 @@ import dev.attune.model.session.SessionProtocol;
 import dev.attune.ports.CrashableLink;
 import dev.attune.server.membership.LeaderTasks;
 import dev.attune.server.options.NodeOptions;
-import dev.attune.services.problems.TaskFailures;
+import dev.attune.services.base.problems.TaskFailures;
 import dev.attune.signals.series.Steps;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -13,7 +13,7 @@ import dev.attune.server.options.ConsensusOptions;
 import dev.attune.server.options.Engine;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.server.options.Quorums;
-import dev.attune.services.cluster.Member;
+import dev.attune.services.base.cluster.Member;
 import dev.attune.store.Command;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -13,7 +13,7 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.ports.Ports;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.services.auth.TokenService;
-import dev.attune.services.cluster.Member;
+import dev.attune.services.base.cluster.Member;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

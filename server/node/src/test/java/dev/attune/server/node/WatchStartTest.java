@@ -8,7 +8,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.server.options.NodeOptions;
-import dev.attune.services.keyspace.Keyspace;
+import dev.attune.services.base.keyspace.Keyspace;
 import dev.attune.store.Command;
 import dev.attune.store.WatchEvents;
 import dev.attune.store.WatchMessage;

@@ -4,11 +4,11 @@ import dev.attune.access.Principal;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
-import dev.attune.services.subscribe.EffectiveFiles;
-import dev.attune.services.subscribe.OwedDirective;
-import dev.attune.services.subscribe.SubscriptionMessage;
-import dev.attune.services.subscribe.SubscriptionService;
-import dev.attune.services.subscribe.SubscriptionSink;
+import dev.attune.services.instances.subscribe.EffectiveFiles;
+import dev.attune.services.instances.subscribe.OwedDirective;
+import dev.attune.services.instances.subscribe.SubscriptionMessage;
+import dev.attune.services.instances.subscribe.SubscriptionService;
+import dev.attune.services.instances.subscribe.SubscriptionSink;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 

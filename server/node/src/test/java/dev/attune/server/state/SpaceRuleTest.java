@@ -18,7 +18,7 @@ import dev.attune.model.config.Release;
 import dev.attune.model.config.ReleaseKind;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.wire.Encoder;
-import dev.attune.services.audit.Audit;
+import dev.attune.services.base.audit.Audit;
 import dev.attune.storage.disk.DiskRoom;
 import dev.attune.store.Command;
 import dev.attune.store.CommandCodec;

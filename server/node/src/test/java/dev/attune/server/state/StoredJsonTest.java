@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.config.record.Records;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
-import dev.attune.services.keyspace.EditedValue;
+import dev.attune.services.base.keyspace.EditedValue;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

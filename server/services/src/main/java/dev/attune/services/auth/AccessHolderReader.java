@@ -10,7 +10,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
-import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.base.keyspace.StoreView;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.LinkedHashMap;

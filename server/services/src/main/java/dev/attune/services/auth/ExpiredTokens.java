@@ -2,9 +2,9 @@ package dev.attune.services.auth;
 
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
-import dev.attune.services.audit.Audit;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.base.audit.Audit;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.ReadLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

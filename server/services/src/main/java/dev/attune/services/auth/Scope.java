@@ -12,10 +12,10 @@ import dev.attune.model.config.Names;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
-import dev.attune.services.files.UnknownName;
-import dev.attune.services.keyspace.EditedValue;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.EditedValue;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.ReadLevel;
+import dev.attune.services.files.catalog.UnknownName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ public record Scope(
 
     public static final int GROUPS_MAX = 32;
 
-    static final int GRANTS_MAX = 64;
+    public static final int GRANTS_MAX = 64;
 
     private static final String FOLDER = "group/";
     private static final Bytes NONE_STORED = NONE.encode();

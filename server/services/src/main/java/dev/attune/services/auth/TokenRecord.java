@@ -119,7 +119,7 @@ public record TokenRecord(
         return name.contains("@") ? LoginSource.OIDC : LoginSource.NONE;
     }
 
-    TokenRecord withAccess(Role newRole, Scope newScope) {
+    public TokenRecord withAccess(Role newRole, Scope newScope) {
         return new TokenRecord(hash, name, newRole, createdMillis, expiresMillis, newScope, source, issuer);
     }
 

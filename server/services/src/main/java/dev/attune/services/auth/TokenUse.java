@@ -1,6 +1,6 @@
 package dev.attune.services.auth;
 
-import dev.attune.services.problems.ProblemScope;
+import dev.attune.services.base.problems.ProblemScope;
 
 /**
  * An application whose instance has subscribed with a token.

@@ -10,13 +10,13 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
-import dev.attune.services.audit.Audit;
-import dev.attune.services.concurrent.Futures;
-import dev.attune.services.keyspace.EditedValue;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.base.audit.Audit;
+import dev.attune.services.base.concurrent.Futures;
+import dev.attune.services.base.keyspace.EditedValue;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.StoreView;
+import dev.attune.services.base.keyspace.Transactions;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ import java.util.function.Function;
  */
 public final class TrustService {
     private static final String FOLDER = "trust/";
-    static final String RULES = FOLDER + "rule/";
+    public static final String RULES = FOLDER + "rule/";
 
     private final KeyspaceClient store;
     private final Audit audit;
@@ -154,11 +154,11 @@ public final class TrustService {
         return new Trust(versions, 0, Collections.unmodifiableMap(rules), Map.copyOf(keys));
     }
 
-    static KeyRange allRules() {
+    public static KeyRange allRules() {
         return KeyRange.prefix(SystemKeys.of(RULES));
     }
 
-    static String nameOf(Bytes ruleKey) {
+    public static String nameOf(Bytes ruleKey) {
         return ruleKey.toUtf8().substring(1 + RULES.length());
     }
 

@@ -14,11 +14,11 @@ import dev.attune.model.kv.SystemKeys;
  * @param scope the permissions in addition to those of the role
  * @param lastLoginMillis 0 before the first login
  */
-record UserRecord(
+public record UserRecord(
         String name, Role role, Scope scope, PasswordHasher.Hash password, long createdMillis, long lastLoginMillis) {
     private static final String FOLDER = "user/";
 
-    static KeyRange all() {
+    public static KeyRange all() {
         return KeyRange.prefix(SystemKeys.of(FOLDER));
     }
 
@@ -26,15 +26,15 @@ record UserRecord(
         return SystemKeys.of(FOLDER + CallerNames.fold(name));
     }
 
-    static UserRecord decode(Bytes stored) {
+    public static UserRecord decode(Bytes stored) {
         return Records.read(stored, UserRecord.class);
     }
 
-    Operation toPut() {
+    public Operation toPut() {
         return Operation.Put.of(key(name), Records.write(this));
     }
 
-    UserRecord withAccess(Role newRole, Scope newScope) {
+    public UserRecord withAccess(Role newRole, Scope newScope) {
         return new UserRecord(name, newRole, newScope, password, createdMillis, lastLoginMillis);
     }
 

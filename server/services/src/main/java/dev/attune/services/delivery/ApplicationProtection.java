@@ -2,8 +2,8 @@ package dev.attune.services.delivery;
 
 import dev.attune.config.release.ReadingApplication;
 import dev.attune.health.canary.Visibility;
-import dev.attune.services.autopilot.TrafficSurvey;
 import dev.attune.services.instances.ConnectedReaders;
+import dev.attune.services.instances.traffic.TrafficSurvey;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;

@@ -2,12 +2,12 @@ package dev.attune.services.delivery;
 
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.rollout.rules.FleetTally;
-import dev.attune.services.autopilot.TrafficSurvey;
+import dev.attune.services.base.keyspace.StoreView;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.instances.ConnectedReaders;
-import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.pipeline.CourseFacts.Forecast;
-import dev.attune.services.subscribe.ProposedWrite;
+import dev.attune.services.instances.subscribe.ProposedWrite;
+import dev.attune.services.instances.traffic.TrafficSurvey;
+import dev.attune.services.write.course.CourseFacts.Forecast;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -14,29 +14,30 @@ import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.write.WriteTimeouts;
-import dev.attune.services.audit.Audit;
-import dev.attune.services.autopilot.TrafficSurvey;
-import dev.attune.services.concurrent.WaitingWrites;
+import dev.attune.services.base.audit.Audit;
+import dev.attune.services.base.concurrent.WaitingWrites;
+import dev.attune.services.base.keyspace.Keyspace;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.StoreView;
+import dev.attune.services.delivery.rollouts.RepeatedWrites;
+import dev.attune.services.delivery.rollouts.WriteEnding;
+import dev.attune.services.delivery.rollouts.WriteRollouts;
+import dev.attune.services.delivery.votes.LocalVoters;
+import dev.attune.services.delivery.votes.VotePeers;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.instances.InstanceDirectory;
-import dev.attune.services.keyspace.Keyspace;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.pipeline.Course;
-import dev.attune.services.pipeline.CourseChooser;
-import dev.attune.services.pipeline.DeliveryStatus;
-import dev.attune.services.pipeline.DryRunVote;
-import dev.attune.services.pipeline.IncidentRepair;
-import dev.attune.services.pipeline.InstanceDelivery;
-import dev.attune.services.pipeline.PlannedWrites;
-import dev.attune.services.pipeline.PreparedWrite;
-import dev.attune.services.pipeline.ReleaseGate;
-import dev.attune.services.rollouts.RepeatedWrites;
-import dev.attune.services.rollouts.WriteEnding;
-import dev.attune.services.rollouts.WriteRollouts;
-import dev.attune.services.subscribe.ProposedWrite;
-import dev.attune.services.votes.LocalVoters;
-import dev.attune.services.votes.VotePeers;
+import dev.attune.services.instances.subscribe.ProposedWrite;
+import dev.attune.services.instances.traffic.TrafficSurvey;
+import dev.attune.services.write.DryRunVote;
+import dev.attune.services.write.InstanceDelivery;
+import dev.attune.services.write.course.Course;
+import dev.attune.services.write.course.CourseChooser;
+import dev.attune.services.write.course.DeliveryOrder;
+import dev.attune.services.write.course.IncidentRepair;
+import dev.attune.services.write.gate.ReleaseGate;
+import dev.attune.services.write.plan.PlannedWrites;
+import dev.attune.services.write.record.DeliveryStatus;
+import dev.attune.services.write.record.PreparedWrite;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,7 +48,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Order;
 
 /** Carries out the {@link Course} of each write, and decides nothing itself. Thread-safe; blocks. */
 public final class CheckedDelivery implements InstanceDelivery {
@@ -102,17 +102,17 @@ public final class CheckedDelivery implements InstanceDelivery {
     }
 
     @Override
-    public boolean isInQueue(StoreView view, Order order) {
+    public boolean isInQueue(StoreView view, DeliveryOrder order) {
         return new WriteTurn(queue, applications, view, order).isInQueue();
     }
 
     @Override
-    public Optional<IncidentRepair> findRepair(StoreView view, Order order) {
+    public Optional<IncidentRepair> findRepair(StoreView view, DeliveryOrder order) {
         return new RepairAdmission(queue, applications, survey).find(view, order);
     }
 
     @Override
-    public PreparedWrite prepare(StoreView view, Order order) {
+    public PreparedWrite prepare(StoreView view, DeliveryOrder order) {
         WriteTurn turn = new WriteTurn(queue, applications, view, order);
         CourseFactsReader facts = createFacts(view, order, turn);
         PreparedWrite write = turn.leaveIfRefused(() -> switch (awaitTurn(view, order, turn, facts)) {
@@ -139,7 +139,7 @@ public final class CheckedDelivery implements InstanceDelivery {
     }
 
     @Override
-    public <T> T startRollout(StoreView view, Order order, RolloutStarter<T> starter) {
+    public <T> T startRollout(StoreView view, DeliveryOrder order, RolloutStarter<T> starter) {
         WriteTurn turn = new WriteTurn(queue, applications, view, order);
         return turn.leaveAfter(() -> starter.start(
                 order,
@@ -148,14 +148,14 @@ public final class CheckedDelivery implements InstanceDelivery {
                         : Optional.empty()));
     }
 
-    private CourseFactsReader createFacts(StoreView view, Order order, WriteTurn turn) {
+    private CourseFactsReader createFacts(StoreView view, DeliveryOrder order, WriteTurn turn) {
         CanarySurvey canaries =
                 new CanarySurvey(survey, applications, order.plan().files());
         return new CourseFactsReader(view, order, turn, rollouts, votes, canaries);
     }
 
     /** Returns the course of a write whose turn has come, and tells its writer. Any other course ends the attempt. */
-    private Course.Proceed awaitTurn(StoreView view, Order order, WriteTurn turn, CourseFactsReader facts) {
+    private Course.Proceed awaitTurn(StoreView view, DeliveryOrder order, WriteTurn turn, CourseFactsReader facts) {
         turn.renew();
         while (true) {
             switch (new CourseChooser(order, facts).choose()) {
@@ -181,7 +181,8 @@ public final class CheckedDelivery implements InstanceDelivery {
         return view.outdated();
     }
 
-    private static PreparedWrite prepareStore(StoreView view, Order order, PlannedWrites writes, boolean lacksVoters) {
+    private static PreparedWrite prepareStore(
+            StoreView view, DeliveryOrder order, PlannedWrites writes, boolean lacksVoters) {
         if (lacksVoters) RepeatedWrites.requireNew(view, order, writes);
         return new PreparedWrite(order.plan(), writes, lacksVoters ? DeliveryStatus.NO_VOTERS : DeliveryStatus.NONE);
     }

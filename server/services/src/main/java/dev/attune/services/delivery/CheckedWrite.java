@@ -15,22 +15,22 @@ import dev.attune.rollout.rules.Response;
 import dev.attune.rollout.rules.RolloutReasons;
 import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.rollout.write.WriteVerdict;
-import dev.attune.services.audit.Audit;
-import dev.attune.services.concurrent.CallerDeadline;
-import dev.attune.services.concurrent.Futures;
+import dev.attune.services.base.audit.Audit;
+import dev.attune.services.base.concurrent.CallerDeadline;
+import dev.attune.services.base.concurrent.Futures;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.StoreView;
 import dev.attune.services.delivery.DeliveryMetrics.Outcome;
+import dev.attune.services.delivery.rollouts.RepeatedWrites;
+import dev.attune.services.delivery.rollouts.WriteRollouts;
+import dev.attune.services.delivery.rollouts.execution.RolloutLog;
+import dev.attune.services.delivery.votes.Poll;
 import dev.attune.services.files.StoredPointers;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.outcomes.WriteCourses;
-import dev.attune.services.outcomes.WriteResults;
-import dev.attune.services.pipeline.DeliveryStatus;
-import dev.attune.services.pipeline.InstanceDelivery;
-import dev.attune.services.pipeline.PlannedWrites;
-import dev.attune.services.rollouts.RepeatedWrites;
-import dev.attune.services.rollouts.RolloutLog;
-import dev.attune.services.rollouts.WriteRollouts;
-import dev.attune.services.votes.Poll;
+import dev.attune.services.files.outcomes.WriteCourses;
+import dev.attune.services.files.outcomes.WriteResults;
+import dev.attune.services.write.course.DeliveryOrder;
+import dev.attune.services.write.plan.PlannedWrites;
+import dev.attune.services.write.record.DeliveryStatus;
 import java.util.concurrent.Semaphore;
 
 /** Publishes a checked write that has passed its vote. It carries out the verdicts of its {@link Poll}, and decides nothing itself. Not thread-safe; blocks. */
@@ -42,7 +42,7 @@ final class CheckedWrite {
 
     private final Parts parts;
     private final StoreView view;
-    private final InstanceDelivery.Order order;
+    private final DeliveryOrder order;
     private final RolloutPlan plan;
     private final Poll poll;
     private final Bytes key;
@@ -63,7 +63,7 @@ final class CheckedWrite {
     }
 
     /** @param plan describes the write as the rollout that it can become */
-    CheckedWrite(Parts parts, StoreView view, InstanceDelivery.Order order, RolloutPlan plan, Poll poll) {
+    CheckedWrite(Parts parts, StoreView view, DeliveryOrder order, RolloutPlan plan, Poll poll) {
         this.parts = parts;
         this.view = view;
         this.order = order;

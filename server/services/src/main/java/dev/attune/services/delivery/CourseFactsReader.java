@@ -5,13 +5,13 @@ import dev.attune.config.release.RolloutLock;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.write.WriteTimeouts;
-import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.pipeline.Course;
-import dev.attune.services.pipeline.CourseFacts;
-import dev.attune.services.pipeline.InstanceDelivery;
-import dev.attune.services.pipeline.PlannedWrites;
-import dev.attune.services.rollouts.WriteRollouts;
-import dev.attune.services.subscribe.ProposedWrite;
+import dev.attune.services.base.keyspace.StoreView;
+import dev.attune.services.delivery.rollouts.WriteRollouts;
+import dev.attune.services.instances.subscribe.ProposedWrite;
+import dev.attune.services.write.course.Course;
+import dev.attune.services.write.course.CourseFacts;
+import dev.attune.services.write.course.DeliveryOrder;
+import dev.attune.services.write.plan.PlannedWrites;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Fetches the facts of one write in one attempt, each at its first use. Not thread-safe; blocks. */
 final class CourseFactsReader implements CourseFacts {
     private final StoreView view;
-    private final InstanceDelivery.Order order;
+    private final DeliveryOrder order;
     private final WriteTurn turn;
     private final WriteRollouts rollouts;
     private final WriteVotes votes;
@@ -32,7 +32,7 @@ final class CourseFactsReader implements CourseFacts {
 
     CourseFactsReader(
             StoreView view,
-            InstanceDelivery.Order order,
+            DeliveryOrder order,
             WriteTurn turn,
             WriteRollouts rollouts,
             WriteVotes votes,

@@ -11,7 +11,7 @@ import dev.attune.rollout.rules.FleetRules;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.rules.Response;
 import dev.attune.rollout.write.ForecastGroup;
-import dev.attune.services.pipeline.DryRunVote;
+import dev.attune.services.write.DryRunVote;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.attune.services.delivery;
 
 import dev.attune.rollout.rules.FleetTally;
-import dev.attune.services.pipeline.ReleaseGate;
+import dev.attune.services.write.gate.ReleaseGate;
 
 /** Tells a writer how many instances agreed with a write that others have stopped, and how to get past a minority. */
 final class ObjectionAdvice {

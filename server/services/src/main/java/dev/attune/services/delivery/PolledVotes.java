@@ -14,20 +14,20 @@ import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.write.WriteDecision;
 import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.rollout.write.WriteVerdict;
-import dev.attune.services.concurrent.CallerDeadline;
-import dev.attune.services.concurrent.Futures;
-import dev.attune.services.concurrent.WaitingWrites;
+import dev.attune.services.base.concurrent.CallerDeadline;
+import dev.attune.services.base.concurrent.Futures;
+import dev.attune.services.base.concurrent.WaitingWrites;
+import dev.attune.services.base.keyspace.StoreView;
+import dev.attune.services.delivery.votes.LocalVoters;
+import dev.attune.services.delivery.votes.Poll;
+import dev.attune.services.delivery.votes.VotePeers;
+import dev.attune.services.delivery.votes.VoterCensus;
 import dev.attune.services.instances.VoterPresence;
-import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.pipeline.DeliveryStatus;
-import dev.attune.services.pipeline.InstanceDelivery.Order;
-import dev.attune.services.pipeline.PlannedWrites;
-import dev.attune.services.pipeline.WriteRecords;
-import dev.attune.services.subscribe.ProposedWrite;
-import dev.attune.services.votes.LocalVoters;
-import dev.attune.services.votes.Poll;
-import dev.attune.services.votes.VotePeers;
-import dev.attune.services.votes.VoterCensus;
+import dev.attune.services.instances.subscribe.ProposedWrite;
+import dev.attune.services.write.course.DeliveryOrder;
+import dev.attune.services.write.plan.PlannedWrites;
+import dev.attune.services.write.record.DeliveryStatus;
+import dev.attune.services.write.record.WriteRecords;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -98,7 +98,7 @@ record PolledVotes(
             Function<String, List<Operation>> onRefusal,
             BiFunction<Poll, FleetTally, T> onAcceptance) {
         StoreView view = ballot.view();
-        Order order = ballot.order();
+        DeliveryOrder order = ballot.order();
         ProposedWrite proposal = ballot.proposal();
         memory.requireRoom(proposal.measure());
         CompletableFuture<Boolean> done = new CompletableFuture<>();
@@ -160,7 +160,7 @@ record PolledVotes(
     }
 
     /** One hung instance may take half of the caller's time. Instances that a canary rule has frozen must not keep it in place. */
-    private WriteTimeouts chooseTimeouts(Order order, RolloutPlan plan) {
+    private WriteTimeouts chooseTimeouts(DeliveryOrder order, RolloutPlan plan) {
         long voteMillis = CallerDeadline.limit(2 * plan.lostAfterMillis()) / 2;
         return WriteTimeouts.of(
                         voteMillis,

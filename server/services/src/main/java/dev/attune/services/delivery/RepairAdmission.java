@@ -1,12 +1,13 @@
 package dev.attune.services.delivery;
 
 import dev.attune.config.instance.InstanceScope;
-import dev.attune.services.autopilot.TrafficSurvey;
-import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.pipeline.IncidentRepair;
-import dev.attune.services.pipeline.InstanceDelivery;
-import dev.attune.services.pipeline.ReleaseGate;
-import dev.attune.services.pipeline.RequiredChecks;
+import dev.attune.services.base.keyspace.StoreView;
+import dev.attune.services.instances.traffic.TrafficSurvey;
+import dev.attune.services.write.InstanceDelivery;
+import dev.attune.services.write.course.DeliveryOrder;
+import dev.attune.services.write.course.IncidentRepair;
+import dev.attune.services.write.course.RequiredChecks;
+import dev.attune.services.write.gate.ReleaseGate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +19,7 @@ import java.util.function.Supplier;
 record RepairAdmission(WriteQueue queue, AffectedApplications applications, Supplier<TrafficSurvey> survey) {
 
     /** See {@link InstanceDelivery#findRepair}. */
-    Optional<IncidentRepair> find(StoreView view, InstanceDelivery.Order order) {
+    Optional<IncidentRepair> find(StoreView view, DeliveryOrder order) {
         ReleaseGate.AdmittedPlan plan = order.plan();
         if (!mayRepair(order)) return Optional.empty();
         WriteTurn turn = new WriteTurn(queue, applications, view, order);
@@ -36,7 +37,7 @@ record RepairAdmission(WriteQueue queue, AffectedApplications applications, Supp
     }
 
     /** Returns whether a write would have to wait for a test, or could. A rollout policy keeps its own stages. */
-    private static boolean mayRepair(InstanceDelivery.Order order) {
+    private static boolean mayRepair(DeliveryOrder order) {
         ReleaseGate.AdmittedPlan plan = order.plan();
         // The harm may come from the rule itself, so widening it is no repair.
         if (plan.editsRule()) return false;

@@ -15,14 +15,14 @@ import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.services.base.keyspace.StoreView;
 import dev.attune.services.delivery.WriteQueue.Presence;
 import dev.attune.services.delivery.WriteQueue.Ticket;
-import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.outcomes.WriteResults;
-import dev.attune.services.pipeline.InstanceDelivery;
-import dev.attune.services.pipeline.PlannedWrites;
-import dev.attune.services.pipeline.ReleaseGate;
-import dev.attune.services.rollouts.RecentRollouts;
+import dev.attune.services.delivery.rollouts.RecentRollouts;
+import dev.attune.services.files.outcomes.WriteResults;
+import dev.attune.services.write.course.DeliveryOrder;
+import dev.attune.services.write.gate.ReleaseGate;
+import dev.attune.services.write.plan.PlannedWrites;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +50,7 @@ final class WriteTurn {
     private final WriteQueue queue;
     private final AffectedApplications applications;
     private final StoreView view;
-    private final InstanceDelivery.Order order;
+    private final DeliveryOrder order;
     private final ReleaseGate.AdmittedPlan plan;
     private final List<Ticket> earlier;
     // The tickets whose writers have not come back in this attempt.
@@ -70,7 +70,7 @@ final class WriteTurn {
         record Tests(Optional<RolloutRecord> stage, List<Ticket> tickets) implements Blocker {}
     }
 
-    WriteTurn(WriteQueue queue, AffectedApplications applications, StoreView view, InstanceDelivery.Order order) {
+    WriteTurn(WriteQueue queue, AffectedApplications applications, StoreView view, DeliveryOrder order) {
         this.queue = queue;
         this.applications = applications;
         this.view = view;

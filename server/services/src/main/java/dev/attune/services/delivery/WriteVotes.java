@@ -6,11 +6,11 @@ import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.write.ForecastGroup;
 import dev.attune.rollout.write.WriteTimeouts;
-import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.pipeline.DeliveryStatus;
-import dev.attune.services.pipeline.InstanceDelivery;
-import dev.attune.services.pipeline.PlannedWrites;
-import dev.attune.services.subscribe.ProposedWrite;
+import dev.attune.services.base.keyspace.StoreView;
+import dev.attune.services.instances.subscribe.ProposedWrite;
+import dev.attune.services.write.course.DeliveryOrder;
+import dev.attune.services.write.plan.PlannedWrites;
+import dev.attune.services.write.record.DeliveryStatus;
 import java.util.List;
 import java.util.function.Function;
 
@@ -21,12 +21,7 @@ interface WriteVotes {
      *
      * @param plan describes the write as the rollout that it can become
      */
-    record Ballot(
-            StoreView view,
-            InstanceDelivery.Order order,
-            InstanceScope scope,
-            RolloutPlan plan,
-            ProposedWrite proposal) {}
+    record Ballot(StoreView view, DeliveryOrder order, InstanceScope scope, RolloutPlan plan, ProposedWrite proposal) {}
 
     /** The responses to a dry run. */
     record DryRunResult(FleetTally votes, List<ForecastGroup> forecasts) {}

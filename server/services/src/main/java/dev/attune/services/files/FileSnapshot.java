@@ -21,8 +21,8 @@ import dev.attune.model.config.FlagSources;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.base.keyspace.StoreView;
+import dev.attune.services.base.memory.NodeLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -174,7 +174,7 @@ public record FileSnapshot(
         return KeySet.between(parse(one), parse(other)).union(one.compareTuning(other));
     }
 
-    static AttuneException noRelease(Coordinate file, long number) {
+    public static AttuneException noRelease(Coordinate file, long number) {
         return new AttuneException(ErrorCode.NOT_FOUND, "There is no release " + number + " of " + file + ".");
     }
 

@@ -8,7 +8,7 @@ import dev.attune.config.format.SecretSyntax;
 import dev.attune.http.memory.Caches;
 import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.Bytes;
-import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.base.memory.NodeLimits;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -8,7 +8,7 @@ import dev.attune.config.release.StoredRelease;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.coordinate.Transition;
-import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.base.keyspace.StoreView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

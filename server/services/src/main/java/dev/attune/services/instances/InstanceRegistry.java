@@ -6,7 +6,7 @@ import dev.attune.config.release.ReadingApplication;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.session.ClientFrame;
-import dev.attune.services.subscribe.Follower;
+import dev.attune.services.instances.subscribe.routes.Follower;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -21,8 +21,8 @@ import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.services.files.CanaryRuleReader;
 import dev.attune.services.files.FileRequests;
-import dev.attune.services.publish.CanaryRoutes;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
@@ -171,7 +171,7 @@ public final class InstanceRoutes implements Routes {
     }
 
     private Reply previewCanary(Request request) {
-        GrayDraft rule = CanaryRoutes.readRule(request.path("rule"), request.json(GrayRuleRequest.class));
+        GrayDraft rule = CanaryRuleReader.read(request.path("rule"), request.json(GrayRuleRequest.class));
         return Reply.json(200, fleet.previewCanary(request.principal(), FileRequests.coordinate(request), rule));
     }
 

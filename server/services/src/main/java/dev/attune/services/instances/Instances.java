@@ -14,7 +14,7 @@ import dev.attune.model.config.KeyReport;
 import dev.attune.model.config.KeyStatus;
 import dev.attune.model.session.ClientFrame;
 import dev.attune.services.auth.TokenUse;
-import dev.attune.services.subscribe.Follower;
+import dev.attune.services.instances.subscribe.routes.Follower;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;

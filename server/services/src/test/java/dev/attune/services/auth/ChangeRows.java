@@ -4,10 +4,10 @@ import dev.attune.access.Permission;
 import dev.attune.access.Verb;
 import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.rollouts.StartRolloutRequest;
-import dev.attune.services.changes.ChangeService;
-import dev.attune.services.changes.DraftVersion;
-import dev.attune.services.changes.RollbackScope;
-import dev.attune.services.changes.TimeRollbackService;
+import dev.attune.services.delivery.changes.ChangeService;
+import dev.attune.services.delivery.changes.DraftVersion;
+import dev.attune.services.delivery.changes.RollbackScope;
+import dev.attune.services.delivery.changes.TimeRollbackService;
 import java.util.List;
 import java.util.Set;
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
-import dev.attune.services.audit.Audit;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.StoreKeyspace;
+import dev.attune.services.base.audit.Audit;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.StoreKeyspace;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

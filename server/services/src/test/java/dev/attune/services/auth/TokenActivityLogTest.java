@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.access.Principal;
 import dev.attune.access.Role;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.services.keyspace.StoreKeyspace;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.StoreKeyspace;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -2,8 +2,8 @@ package dev.attune.services.auth;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Role;
-import dev.attune.services.audit.Audit;
-import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.base.audit.Audit;
+import dev.attune.services.base.keyspace.KeyspaceClient;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;

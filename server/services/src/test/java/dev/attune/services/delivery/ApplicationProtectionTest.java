@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.attune.health.canary.Visibility;
 import dev.attune.rollout.rules.FleetTally;
-import dev.attune.services.autopilot.TrafficSurvey.Application;
-import dev.attune.services.autopilot.TrafficSurvey.Senders;
 import dev.attune.services.instances.ConnectedReaders;
+import dev.attune.services.instances.traffic.TrafficSurvey.Application;
+import dev.attune.services.instances.traffic.TrafficSurvey.Senders;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.api.warnings.CodedWarning;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.rules.Response;
-import dev.attune.services.pipeline.DryRunVote;
+import dev.attune.services.write.DryRunVote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

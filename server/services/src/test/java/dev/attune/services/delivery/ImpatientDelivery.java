@@ -1,7 +1,7 @@
 package dev.attune.services.delivery;
 
-import dev.attune.services.votes.LocalVoters;
-import dev.attune.services.votes.VotePeers;
+import dev.attune.services.delivery.votes.LocalVoters;
+import dev.attune.services.delivery.votes.VotePeers;
 
 /** The product's delivery for tests in virtual time. A write that has to wait for its turn fails at once, and its caller retries. */
 public final class ImpatientDelivery {

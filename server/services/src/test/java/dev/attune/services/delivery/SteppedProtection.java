@@ -11,20 +11,21 @@ import dev.attune.model.kv.Operation;
 import dev.attune.rollout.rules.FleetTally;
 import dev.attune.rollout.rules.Response;
 import dev.attune.rollout.write.WriteTimeouts;
-import dev.attune.services.audit.Audit;
-import dev.attune.services.autopilot.TrafficSurvey;
+import dev.attune.services.base.audit.Audit;
+import dev.attune.services.base.keyspace.Keyspace;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.StoreView;
 import dev.attune.services.instances.InstanceDirectory;
-import dev.attune.services.keyspace.Keyspace;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.pipeline.DeliveryStatus;
-import dev.attune.services.pipeline.IncidentRepair;
-import dev.attune.services.pipeline.InstanceDelivery;
-import dev.attune.services.pipeline.PlannedWrites;
-import dev.attune.services.pipeline.PreparedWrite;
-import dev.attune.services.pipeline.ReleaseGate;
-import dev.attune.services.subscribe.ProposedWrite;
+import dev.attune.services.instances.subscribe.ProposedWrite;
+import dev.attune.services.instances.traffic.TrafficSurvey;
+import dev.attune.services.write.InstanceDelivery;
+import dev.attune.services.write.course.DeliveryOrder;
+import dev.attune.services.write.course.IncidentRepair;
+import dev.attune.services.write.gate.ReleaseGate;
+import dev.attune.services.write.plan.PlannedWrites;
+import dev.attune.services.write.record.DeliveryStatus;
+import dev.attune.services.write.record.PreparedWrite;
 import dev.attune.signals.series.Steps;
 import dev.attune.store.Command;
 import java.util.HashMap;
@@ -36,7 +37,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Order;
 
 /**
  * The product's {@link CheckedDelivery}, with instances that vote at once. The traffic is unknown, so every application gets a stage. A
@@ -70,17 +70,17 @@ public final class SteppedProtection implements InstanceDelivery {
     }
 
     @Override
-    public boolean isInQueue(StoreView view, Order order) {
+    public boolean isInQueue(StoreView view, DeliveryOrder order) {
         return delivery.isInQueue(view, order);
     }
 
     @Override
-    public Optional<IncidentRepair> findRepair(StoreView view, Order order) {
+    public Optional<IncidentRepair> findRepair(StoreView view, DeliveryOrder order) {
         return delivery.findRepair(view, order);
     }
 
     @Override
-    public PreparedWrite prepare(StoreView view, Order order) {
+    public PreparedWrite prepare(StoreView view, DeliveryOrder order) {
         if (reportsWaits) return delivery.prepare(view, order);
         PreparedWrite write = failAtOnce(() -> delivery.prepare(view, order));
         PreparedWrite.Committer committer = write.committer();
@@ -94,7 +94,7 @@ public final class SteppedProtection implements InstanceDelivery {
     }
 
     @Override
-    public <T> T startRollout(StoreView view, Order order, RolloutStarter<T> starter) {
+    public <T> T startRollout(StoreView view, DeliveryOrder order, RolloutStarter<T> starter) {
         return failAtOnce(() -> delivery.startRollout(view, order, starter));
     }
 

@@ -10,7 +10,7 @@ import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.session.ClientFrame;
-import dev.attune.services.problems.OpenProblem;
+import dev.attune.services.base.problems.OpenProblem;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;

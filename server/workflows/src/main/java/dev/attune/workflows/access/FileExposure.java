@@ -5,7 +5,7 @@ import dev.attune.access.Verb;
 import dev.attune.api.access.AccessReview;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.auth.AccessHolder;
-import dev.attune.services.secrets.SecretAccess;
+import dev.attune.services.files.secrets.SecretAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

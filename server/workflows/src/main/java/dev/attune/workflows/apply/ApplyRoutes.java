@@ -26,9 +26,9 @@ import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.services.files.FileRequests;
-import dev.attune.services.pipeline.Delivered;
-import dev.attune.services.pipeline.DeliveryStatus;
-import dev.attune.services.pipeline.Intent;
+import dev.attune.services.write.record.Delivered;
+import dev.attune.services.write.record.DeliveryStatus;
+import dev.attune.services.write.stops.Intent;
 import java.util.function.Function;
 
 /** Serves the steps of {@code attune apply}. */

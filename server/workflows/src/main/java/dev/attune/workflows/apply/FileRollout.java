@@ -10,7 +10,7 @@ import dev.attune.config.release.StoredRelease;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.record.Phase;
-import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.base.memory.NodeLimits;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;

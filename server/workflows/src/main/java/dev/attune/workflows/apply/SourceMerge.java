@@ -11,7 +11,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Digests;
 import dev.attune.model.text.TextFile;
-import dev.attune.services.secrets.Secrets;
+import dev.attune.services.files.secrets.Secrets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;

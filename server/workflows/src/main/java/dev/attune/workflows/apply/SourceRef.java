@@ -5,7 +5,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Names;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.files.FileRequests;
-import dev.attune.services.pipeline.Intent;
+import dev.attune.services.write.stops.Intent;
 
 /** One source of one environment, and what a request says about the effect of its files. */
 public record SourceRef(String environment, String name, Intent intent) {

@@ -2,7 +2,7 @@ package dev.attune.workflows.bake;
 
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Operation;
-import dev.attune.services.autopilot.TrafficSource;
+import dev.attune.services.instances.traffic.TrafficSource;
 import dev.attune.workflows.history.TracedWrite;
 import java.util.function.Consumer;
 

@@ -5,10 +5,10 @@ import dev.attune.access.Verb;
 import dev.attune.api.overview.HarmList;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.model.kv.KeyRange;
-import dev.attune.services.bake.HarmReport;
-import dev.attune.services.bake.OpenHarm;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.ReadLevel;
+import dev.attune.services.instances.bake.HarmReport;
+import dev.attune.services.instances.bake.OpenHarm;
 import java.util.List;
 
 /** Lists the applications that are worse since a write. Thread-safe; blocks. */

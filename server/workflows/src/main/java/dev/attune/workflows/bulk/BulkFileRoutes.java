@@ -16,9 +16,6 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileRequests;
-import dev.attune.services.search.FileSearch;
-import dev.attune.services.search.SearchCursor;
-import dev.attune.services.transfer.EnvironmentExporter;
 
 /** The HTTP routes for search, export, import checks and retention. */
 public final class BulkFileRoutes implements Routes {

@@ -10,11 +10,9 @@ import dev.attune.api.transfer.SearchResponse;
 import dev.attune.http.Reply;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.config.Coordinate;
-import dev.attune.services.files.FileService;
-import dev.attune.services.retention.ReleaseRetention;
-import dev.attune.services.search.FileSearch;
-import dev.attune.services.settings.SettingsService;
-import dev.attune.services.transfer.EnvironmentExporter;
+import dev.attune.services.files.read.FileService;
+import dev.attune.services.files.retention.ReleaseRetention;
+import dev.attune.services.write.settings.SettingsService;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

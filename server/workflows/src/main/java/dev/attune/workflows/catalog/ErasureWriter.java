@@ -4,7 +4,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
-import dev.attune.services.keyspace.StoreView;
+import dev.attune.services.base.keyspace.StoreView;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package dev.attune.workflows.history;
 
 import dev.attune.config.audit.WriteResult.Outcome;
 import dev.attune.model.config.Coordinate;
-import dev.attune.services.outcomes.ReleaseOutcome.State;
+import dev.attune.services.files.outcomes.ReleaseOutcome.State;
 
 /**
  * A retained release or a deletion of a file, with the author and the outcome of its write.

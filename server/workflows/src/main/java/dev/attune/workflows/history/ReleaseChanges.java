@@ -2,12 +2,12 @@ package dev.attune.workflows.history;
 
 import dev.attune.config.change.Change;
 import dev.attune.model.config.Release;
-import dev.attune.services.audit.AuditScanner;
-import dev.attune.services.changes.ChangeSuffix;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.keyspace.Transactions;
+import dev.attune.services.base.audit.AuditScanner;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.StoreView;
+import dev.attune.services.base.keyspace.Transactions;
+import dev.attune.services.delivery.changes.ChangeSuffix;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -9,9 +9,9 @@ import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
-import dev.attune.services.changes.ChangeJson;
+import dev.attune.services.delivery.changes.ChangeJson;
 import dev.attune.services.files.FileRequests;
-import dev.attune.services.pipeline.Intent;
+import dev.attune.services.write.stops.Intent;
 
 /** The HTTP route that repeats a stopped write. */
 public final class RepeatRoutes implements Routes {

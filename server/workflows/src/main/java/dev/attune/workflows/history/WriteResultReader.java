@@ -3,10 +3,10 @@ package dev.attune.workflows.history;
 import dev.attune.config.audit.WriteResult;
 import dev.attune.config.audit.WriteResult.Outcome;
 import dev.attune.model.kv.KeyValue;
+import dev.attune.services.base.keyspace.StoreView;
 import dev.attune.services.delivery.OpenWrites;
-import dev.attune.services.keyspace.StoreView;
-import dev.attune.services.outcomes.RolloutIndexCache;
-import dev.attune.services.outcomes.WriteResults;
+import dev.attune.services.files.outcomes.RolloutIndexCache;
+import dev.attune.services.files.outcomes.WriteResults;
 import java.util.Set;
 import java.util.stream.Collectors;
 

@@ -9,8 +9,8 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Pointer;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.ReadLevel;
 import java.util.ArrayList;
 import java.util.List;
 

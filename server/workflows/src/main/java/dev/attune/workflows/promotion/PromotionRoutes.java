@@ -11,7 +11,7 @@ import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.services.files.FileRequests;
-import dev.attune.services.pipeline.DeliveryStatus;
+import dev.attune.services.write.record.DeliveryStatus;
 
 /** The REST routes of {@link PromotionService}. */
 public final class PromotionRoutes implements Routes {

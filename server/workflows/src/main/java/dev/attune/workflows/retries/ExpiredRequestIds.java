@@ -2,9 +2,9 @@ package dev.attune.workflows.retries;
 
 import dev.attune.config.audit.AuditRecord;
 import dev.attune.model.kv.Operation;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.services.keyspace.RequestMarker;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.RequestMarker;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.SystemKeys;
-import dev.attune.services.files.CatalogEntry;
+import dev.attune.services.files.catalog.CatalogEntry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import static dev.attune.workflows.bake.BakeFixture.BO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.config.settings.BakeSettings;
-import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.ReadLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -16,20 +16,20 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import dev.attune.services.audit.Audit;
-import dev.attune.services.audit.AuditIndex;
-import dev.attune.services.audit.AuditTrail;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.ReadLevel;
-import dev.attune.services.keyspace.StoreKeyspace;
-import dev.attune.services.keyspace.Transactions;
-import dev.attune.services.pipeline.Batch;
-import dev.attune.services.pipeline.Clearance;
-import dev.attune.services.pipeline.DeliveryRequest;
-import dev.attune.services.pipeline.FileEdit;
-import dev.attune.services.pipeline.FileWriter;
-import dev.attune.services.pipeline.WritePipeline;
-import dev.attune.services.publish.FileServices;
+import dev.attune.services.base.audit.Audit;
+import dev.attune.services.base.audit.AuditIndex;
+import dev.attune.services.base.audit.AuditTrail;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.StoreKeyspace;
+import dev.attune.services.base.keyspace.Transactions;
+import dev.attune.services.write.FileWriter;
+import dev.attune.services.write.WritePipeline;
+import dev.attune.services.write.course.DeliveryRequest;
+import dev.attune.services.write.edits.Batch;
+import dev.attune.services.write.edits.Clearance;
+import dev.attune.services.write.edits.FileEdit;
+import dev.attune.services.write.publish.FileServices;
 import java.lang.management.ManagementFactory;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -177,7 +177,7 @@ final class HistoryServiceTest {
                 edits.stream().collect(Collectors.toMap(FileEdit::file, each -> 1L)),
                 "change c1: all");
         new Transactions(store)
-                .run(view -> pipeline.decide(
+                .run(view -> pipeline.submit(
                                 view, new Batch(edits, byPerson(), Clearance.FULL), DeliveryRequest.direct(null, "c1"))
                         .prepare()
                         .commit(view, List.of(), records));

@@ -230,6 +230,46 @@ class ModulesTest {
         assertThat(selectCycles(imports)).isEmpty();
     }
 
+    /** Each top-level package of the services lists the others that it may use in its Javadoc. */
+    @ArchTest
+    static void services_follow_the_javadoc_of_their_packages(JavaClasses classes) throws IOException {
+        Path folder = root().resolve("server/services/src/main/java/dev/attune/services");
+        Map<String, Set<String>> mayUse = new HashMap<>();
+        try (Stream<Path> packages = Files.list(folder)) {
+            for (Path each : packages.toList()) {
+                List<String> rule =
+                        findAll("<p>May use ([^.]+)\\.", Files.readString(each.resolve("package-info.java")));
+                assertThat(rule).as("the line \"May use\" of %s", each).hasSize(1);
+                mayUse.put(each.getFileName().toString(), Set.copyOf(findAll("\\{@code (\\w+)}", rule.getFirst())));
+            }
+        }
+        assertThat(mayUse).hasSizeBetween(1, 8);
+        assertThat(selectCycles(mayUse)).isEmpty();
+        mayUse.forEach((own, allowed) -> forbidServices(
+                classes,
+                own,
+                mayUse.keySet().stream().filter(other -> !other.equals(own) && !allowed.contains(other))));
+    }
+
+    @ArchTest
+    static void a_step_of_a_write_uses_no_later_step(JavaClasses classes) {
+        List<String> steps =
+                List.of("write.edits", "write.plan", "write.effect", "write.gate", "write.course", "write.record");
+        for (int i = 0; i < steps.size(); i++)
+            forbidServices(classes, steps.get(i), steps.stream().skip(i + 1L));
+    }
+
+    private static void forbidServices(JavaClasses classes, String own, Stream<String> others) {
+        noClasses()
+                .that()
+                .resideInAPackage("dev.attune.services." + own + "..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(others.map(other -> "dev.attune.services." + other + "..")
+                        .toArray(String[]::new))
+                .check(classes);
+    }
+
     /** Returns the names that are in a cycle, or between two. */
     private static Set<String> selectCycles(Map<String, Set<String>> imports) {
         Map<String, Set<String>> left = new HashMap<>(imports);

@@ -1,5 +1,8 @@
 package dev.attune.e2e.arch;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -8,20 +11,26 @@ import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
 import dev.attune.config.release.FilePlan;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.Pointer;
+import dev.attune.services.write.gate.ReleaseGate;
+import dev.attune.services.write.plan.BatchPlanner;
+import dev.attune.services.write.plan.EditValidator;
+import dev.attune.services.write.plan.Plan;
+import dev.attune.services.write.plan.VersionMerger;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * What instances get is decided by the pointer of a file. Only the planner writes pointers, and only the write
- * pipeline uses the planner. Inside the pipeline, the compiler enforces that a plan passes the gate.
+ * pipeline uses the planner. A plan leaves the pipeline only after it has passed the gate.
  */
 @AnalyzeClasses(packages = "dev.attune", importOptions = WithoutTests.class)
 @ArchTag("static")
 class OneGateTest {
-    private static final String PIPELINE = "dev.attune.services.pipeline";
+    private static final String PIPELINE = "dev.attune.services.write";
 
     @ArchTest
     static void only_the_planner_writes_pointers(JavaClasses classes) {
@@ -42,8 +51,18 @@ class OneGateTest {
 
         assertThat(writers)
                 .isNotEmpty()
-                .allMatch(caller -> caller.getOwner().getPackageName().equals(PIPELINE));
+                .allMatch(caller -> caller.getOwner().getPackageName().startsWith(PIPELINE));
     }
+
+    @ArchTest
+    static final ArchRule only_the_pipeline_sees_a_plan_before_the_gate = noClasses()
+            .that()
+            .resideOutsideOfPackage(PIPELINE + "..")
+            .or()
+            .resideInAPackage(PIPELINE + ".publish")
+            .should()
+            .dependOnClassesThat(belongToAnyOf(Plan.class, BatchPlanner.class, EditValidator.class, VersionMerger.class)
+                    .or(equivalentTo(ReleaseGate.class)));
 
     private static Stream<JavaCodeUnit> callers(JavaMethod method) {
         return method.getAccessesToSelf().stream().map(access -> access.getOrigin());

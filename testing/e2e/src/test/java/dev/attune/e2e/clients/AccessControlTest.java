@@ -24,7 +24,7 @@ import dev.attune.server.node.AttuneNode;
 import dev.attune.server.node.FacadeOptions;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.services.auth.TokenService;
-import dev.attune.services.facade.ForeignProtocol;
+import dev.attune.services.node.facade.ForeignProtocol;
 import dev.attune.signals.series.Steps;
 import java.io.IOException;
 import java.net.http.HttpResponse;

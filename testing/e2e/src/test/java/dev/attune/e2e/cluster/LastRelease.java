@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.attune.e2e.manual.Page;
 import dev.attune.harness.process.ProcessLauncher;
-import dev.attune.services.cluster.DataFormat;
+import dev.attune.services.base.cluster.DataFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

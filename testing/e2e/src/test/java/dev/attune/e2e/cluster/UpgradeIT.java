@@ -13,7 +13,7 @@ import dev.attune.harness.process.ProcessResult;
 import dev.attune.harness.process.RunningProcess;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
-import dev.attune.services.cluster.DataFormat;
+import dev.attune.services.base.cluster.DataFormat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.facades.spring.SpringConfig;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.model.config.InstanceSpec;
-import dev.attune.services.facade.ForeignProtocol;
+import dev.attune.services.node.facade.ForeignProtocol;
 import java.net.http.HttpResponse;
 import java.util.Base64;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.attune.facades.nacos.Nacos;
 import dev.attune.facades.spring.SpringConfig;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.model.config.InstanceSpec;
-import dev.attune.services.facade.ForeignProtocol;
+import dev.attune.services.node.facade.ForeignProtocol;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.attune.e2e.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.attune.services.rules.Rule;
+import dev.attune.services.files.rules.Rule;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.attune.cli.ExitCode;
 import dev.attune.cli.output.CliJson;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.harness.process.ProcessResult;
-import dev.attune.services.facade.ForeignProtocol;
+import dev.attune.services.node.facade.ForeignProtocol;
 import dev.attune.signals.series.Steps;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -17,7 +17,7 @@ import dev.attune.server.node.AnonymousToken;
 import dev.attune.server.node.AttuneNode;
 import dev.attune.server.node.FacadeOptions;
 import dev.attune.server.options.NodeOptions;
-import dev.attune.services.facade.ForeignProtocol;
+import dev.attune.services.node.facade.ForeignProtocol;
 import dev.attune.signals.series.Steps;
 import java.nio.file.Files;
 import java.time.Duration;

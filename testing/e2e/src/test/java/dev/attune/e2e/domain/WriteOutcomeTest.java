@@ -12,7 +12,7 @@ import dev.attune.facades.nacos.Nacos;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
-import dev.attune.services.facade.ForeignProtocol;
+import dev.attune.services.node.facade.ForeignProtocol;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;

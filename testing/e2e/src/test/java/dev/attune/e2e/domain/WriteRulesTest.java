@@ -10,7 +10,7 @@ import dev.attune.facades.nacos.Nacos;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
-import dev.attune.services.facade.ForeignProtocol;
+import dev.attune.services.node.facade.ForeignProtocol;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

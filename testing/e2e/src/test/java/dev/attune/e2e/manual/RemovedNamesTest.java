@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.e2e.cluster.LastRelease;
 import dev.attune.harness.junit.Needs;
 import dev.attune.harness.process.ProcessLauncher;
-import dev.attune.services.cluster.DataFormat;
+import dev.attune.services.base.cluster.DataFormat;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.attune.config.format.ParseLimits;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
 import dev.attune.model.flags.FlagOrigin;
-import dev.attune.services.flags.EvaluatedFlags;
+import dev.attune.services.instances.flags.EvaluatedFlags;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

@@ -7,7 +7,7 @@ import dev.attune.http.Json;
 import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.services.autopilot.TrafficSurvey;
+import dev.attune.services.instances.traffic.TrafficSurvey;
 import dev.attune.workflows.history.HistoryQuery;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.rollout.Judgement;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.services.rollouts.RolloutJson;
+import dev.attune.services.delivery.rollouts.RolloutJson;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

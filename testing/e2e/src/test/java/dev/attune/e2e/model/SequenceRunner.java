@@ -2,8 +2,8 @@ package dev.attune.e2e.model;
 
 import dev.attune.http.DirectCaller;
 import dev.attune.http.Problems;
-import dev.attune.services.secrets.SecretKeys;
-import dev.attune.services.secrets.Secrets;
+import dev.attune.services.files.secrets.SecretKeys;
+import dev.attune.services.files.secrets.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

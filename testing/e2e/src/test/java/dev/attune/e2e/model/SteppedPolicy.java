@@ -8,7 +8,7 @@ import dev.attune.consensus.LogStatus;
 import dev.attune.consensus.MemberId;
 import dev.attune.consensus.Membership;
 import dev.attune.health.work.TrafficLog;
-import dev.attune.services.publish.PublishService;
+import dev.attune.services.write.publish.PublishService;
 import dev.attune.signals.series.ConnectedInstances;
 import dev.attune.signals.series.Sample;
 import dev.attune.signals.series.Selector;

@@ -5,7 +5,7 @@ import dev.attune.config.flags.FlagFile;
 import dev.attune.config.format.Document;
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
-import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.base.memory.NodeLimits;
 import dev.attune.testkit.internal.ServerRuntime;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -10,8 +10,8 @@ import dev.attune.autopilot.tuning.state.DecisionEntry;
 import dev.attune.autopilot.tuning.state.LoadedPolicy;
 import dev.attune.autopilot.tuning.state.OutcomeEntry;
 import dev.attune.model.config.Coordinate;
-import dev.attune.services.autopilot.Decided;
-import dev.attune.services.autopilot.Decisions;
+import dev.attune.services.node.autopilot.Decided;
+import dev.attune.services.node.autopilot.Decisions;
 import java.util.ArrayList;
 import java.util.List;
 

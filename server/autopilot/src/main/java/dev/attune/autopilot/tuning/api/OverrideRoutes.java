@@ -17,7 +17,7 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.services.files.FileRequests;
-import dev.attune.services.policies.ManualOverride;
+import dev.attune.services.files.policies.ManualOverride;
 import dev.attune.tuning.policy.Action;
 import java.util.Map;
 

@@ -5,7 +5,7 @@ import dev.attune.api.tuning.PolicyInfo;
 import dev.attune.autopilot.tuning.service.PolicyQueryService;
 import dev.attune.autopilot.tuning.state.AppPolicies;
 import dev.attune.autopilot.tuning.state.LoadedPolicy;
-import dev.attune.services.autopilot.Proposals;
+import dev.attune.services.node.autopilot.Proposals;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.attune.autopilot.tuning.api;
 
 import dev.attune.config.format.DerivedMemoryLimit;
 import dev.attune.config.record.Excerpts;
-import dev.attune.services.memory.NodeLimits;
+import dev.attune.services.base.memory.NodeLimits;
 
 /** Limits the sentences that one timeline collects from the decisions of many policies. Not thread-safe. */
 public final class TimelineSentences {

@@ -21,7 +21,7 @@ import dev.attune.autopilot.tuning.state.GoalTime;
 import dev.attune.autopilot.tuning.state.LoadedPolicy;
 import dev.attune.autopilot.tuning.state.PolicyId;
 import dev.attune.autopilot.tuning.state.PolicyState;
-import dev.attune.services.policies.ManualOverride;
+import dev.attune.services.files.policies.ManualOverride;
 import dev.attune.signals.expression.Evaluation;
 import dev.attune.tuning.backtest.Backtest;
 import dev.attune.tuning.control.LearnedModel;

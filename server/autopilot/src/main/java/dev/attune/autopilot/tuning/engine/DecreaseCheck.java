@@ -4,7 +4,7 @@ import dev.attune.autopilot.tuning.state.LeaderTerm;
 import dev.attune.autopilot.tuning.state.PolicyContext;
 import dev.attune.autopilot.tuning.state.PolicyState;
 import dev.attune.autopilot.tuning.state.TargetFile;
-import dev.attune.services.files.DeclaredValues;
+import dev.attune.services.files.tuned.DeclaredValues;
 import dev.attune.signals.expression.Facts;
 import dev.attune.signals.series.SignalQuery;
 import dev.attune.tuning.control.Setting;

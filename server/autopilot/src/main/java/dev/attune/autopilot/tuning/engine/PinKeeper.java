@@ -10,9 +10,9 @@ import dev.attune.config.release.RolloutLock;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
-import dev.attune.services.files.DeclaredValues;
-import dev.attune.services.files.PinnedValues;
-import dev.attune.services.policies.ManualOverride;
+import dev.attune.services.files.policies.ManualOverride;
+import dev.attune.services.files.tuned.DeclaredValues;
+import dev.attune.services.files.tuned.PinnedValues;
 import dev.attune.tuning.control.Setting;
 import java.util.Optional;
 

@@ -6,7 +6,7 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
-import dev.attune.services.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.KeyspaceClient;
 import java.util.List;
 import java.util.Optional;
 

@@ -5,17 +5,17 @@ import dev.attune.autopilot.tuning.state.LoadedPolicy;
 import dev.attune.autopilot.tuning.state.PolicyContext;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.config.Coordinate;
-import dev.attune.services.audit.Audit;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.Transactions;
-import dev.attune.services.pipeline.Batch;
-import dev.attune.services.pipeline.BatchQueries;
-import dev.attune.services.pipeline.DeliveryRequest;
-import dev.attune.services.pipeline.PlannedWrites;
-import dev.attune.services.pipeline.WritePipeline;
-import dev.attune.services.policies.InstanceReader;
-import dev.attune.services.policies.PolicyCache;
-import dev.attune.services.rollouts.RolloutOperations;
+import dev.attune.services.base.audit.Audit;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.Transactions;
+import dev.attune.services.delivery.rollouts.RolloutOperations;
+import dev.attune.services.files.policies.InstanceReader;
+import dev.attune.services.files.policies.PolicyCache;
+import dev.attune.services.write.BatchQueries;
+import dev.attune.services.write.WritePipeline;
+import dev.attune.services.write.course.DeliveryRequest;
+import dev.attune.services.write.edits.Batch;
+import dev.attune.services.write.plan.PlannedWrites;
 import dev.attune.tuning.policy.Action;
 import java.time.Clock;
 
@@ -42,7 +42,7 @@ public record TuningServices(
                 ? DeliveryRequest.direct(WriteStrategy.IMMEDIATE, "")
                 : DeliveryRequest.of(DeliveryRequest.Kind.UNVOTED);
         return new Transactions(reads)
-                .run(view -> pipeline.decide(view, batch, request).prepare().writes());
+                .run(view -> pipeline.submit(view, batch, request).prepare().writes());
     }
 
     /** Returns the rollout that keeps an immediate change of a key out of its file; 0 for none. Blocks. */

@@ -10,7 +10,7 @@ import dev.attune.rollout.coordinate.RolloutControl;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecordCodec;
-import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.ReadLevel;
 
 /**
  * Closes the changes that no policy can finish, because they would keep other policies waiting: those of a policy that cannot run, and a stored

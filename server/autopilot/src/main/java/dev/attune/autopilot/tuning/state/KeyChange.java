@@ -1,7 +1,7 @@
 package dev.attune.autopilot.tuning.state;
 
 import dev.attune.model.config.Release;
-import dev.attune.services.pipeline.FileEdit;
+import dev.attune.services.write.edits.FileEdit;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package dev.attune.autopilot.tuning.state;
 
 import dev.attune.model.config.Coordinate;
-import dev.attune.services.policies.PolicyCache;
+import dev.attune.services.files.policies.PolicyCache;
 import dev.attune.tuning.decision.Decider;
 import dev.attune.tuning.policy.Policy;
 import dev.attune.tuning.policy.TuningPolicy;

@@ -3,8 +3,8 @@ package dev.attune.autopilot.tuning.state;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
-import dev.attune.services.pipeline.PlannedWrites;
-import dev.attune.services.pipeline.WriteRecords;
+import dev.attune.services.write.plan.PlannedWrites;
+import dev.attune.services.write.record.WriteRecords;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.config.Names;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
-import dev.attune.services.policies.OverrideKind;
+import dev.attune.services.files.policies.OverrideKind;
 import java.util.Locale;
 
 /**

@@ -14,7 +14,7 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.model.session.ClientFrame;
-import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.ReadLevel;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;

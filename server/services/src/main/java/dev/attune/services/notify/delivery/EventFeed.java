@@ -3,7 +3,7 @@ package dev.attune.services.notify.delivery;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.kv.Event;
-import dev.attune.services.keyspace.Keyspace;
+import dev.attune.services.base.keyspace.Keyspace;
 import dev.attune.services.notify.event.EventExtractor;
 import dev.attune.store.WatchEvents;
 import dev.attune.store.WatchMessage;

@@ -3,8 +3,8 @@ package dev.attune.services.notify.delivery;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import dev.attune.services.keyspace.KeyspaceClient;
-import dev.attune.services.keyspace.ReadLevel;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.ReadLevel;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -4,8 +4,8 @@ import dev.attune.api.health.Finding;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.StepCause;
 import dev.attune.rollout.record.StoredReasons;
-import dev.attune.services.problems.OpenProblem;
-import dev.attune.services.problems.ProblemScope;
+import dev.attune.services.base.problems.OpenProblem;
+import dev.attune.services.base.problems.ProblemScope;
 import java.util.List;
 
 /** Describes a paused rollout, for its event and for the list of problems. */

@@ -1,8 +1,0 @@
-/**
- * The audit log. Each change writes an audit record, which is added to a hash chain afterwards. This package also lists
- * and verifies the records.
- */
-@NullMarked
-package dev.attune.services.audit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The stored results and findings of the bake time. The leader writes them, and every node shows them. */
-@NullMarked
-package dev.attune.services.bake;
-
-import org.jspecify.annotations.NullMarked;

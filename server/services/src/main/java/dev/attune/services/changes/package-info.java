@@ -1,5 +1,0 @@
-/** Change requests: their service, their routes and scheduled releases. */
-@NullMarked
-package dev.attune.services.changes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Cluster operations: members, addresses, leadership and backups. */
-@NullMarked
-package dev.attune.services.cluster;
-
-import org.jspecify.annotations.NullMarked;

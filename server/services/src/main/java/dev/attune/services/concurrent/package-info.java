@@ -1,5 +1,0 @@
-/** Runs tasks in order or independently, and lets blocking code wait for futures. */
-@NullMarked
-package dev.attune.services.concurrent;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Event notifications for the console and other clients. */
-@NullMarked
-package dev.attune.services.events;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** How the files of an environment depend on each other through imports and references. */
-@NullMarked
-package dev.attune.services.imports;
-
-import org.jspecify.annotations.NullMarked;

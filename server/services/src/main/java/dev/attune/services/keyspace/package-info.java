@@ -1,5 +1,0 @@
-/** The reads, writes and watches on which all services are built. */
-@NullMarked
-package dev.attune.services.keyspace;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The limits that services derive from the size of the heap. */
-@NullMarked
-package dev.attune.services.memory;
-
-import org.jspecify.annotations.NullMarked;

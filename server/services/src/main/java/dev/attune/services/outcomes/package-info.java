@@ -1,5 +1,0 @@
-/** The outcome of each release, and the index of the rollouts that delivered them. */
-@NullMarked
-package dev.attune.services.outcomes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Removes releases that are older than the retention settings of their environment. */
-@NullMarked
-package dev.attune.services.retention;
-
-import org.jspecify.annotations.NullMarked;

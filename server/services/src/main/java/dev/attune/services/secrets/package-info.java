@@ -1,5 +1,0 @@
-/** Secret values: encrypted at rest, decrypted for callers with permission, and masked for all others. */
-@NullMarked
-package dev.attune.services.secrets;
-
-import org.jspecify.annotations.NullMarked;

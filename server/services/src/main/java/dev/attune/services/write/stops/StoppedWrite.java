@@ -239,8 +239,7 @@ public record StoppedWrite(
         return false;
     }
 
-    @Nullable
-    Document parse(@Nullable StoredRelease release) {
+    @Nullable Document parse(@Nullable StoredRelease release) {
         return release == null
                 ? null
                 : Objects.requireNonNullElse(release.tuned(), TunedValues.NONE)

@@ -18,13 +18,11 @@ public record StageAssessment(
 
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @JsonPropertyDescription("What a stage that passed has not checked.")
-        @Nullable
-        List<CodedWarning> codedWarnings,
+        @Nullable List<CodedWarning> codedWarnings,
 
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @JsonPropertyDescription("Present if the default guards stop the stage.")
-        @Nullable
-        Blame blame) {
+        @Nullable Blame blame) {
     /** The application whose canary has stopped a stage. */
     public record Blame(
             String application,
@@ -43,8 +41,7 @@ public record StageAssessment(
 
             @JsonInclude(JsonInclude.Include.NON_NULL)
             @JsonPropertyDescription("Why its metrics cannot be read from Prometheus at present; otherwise absent.")
-            @Nullable
-            String gap) {}
+            @Nullable String gap) {}
 
     /** The result of one metric check. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -73,15 +70,13 @@ public record StageAssessment(
             @Nullable @JsonPropertyDescription("The signed change from the baseline at which the margin ends.")
             Double tolerated,
 
-            @JsonPropertyDescription("seconds, share or per-second, if it is known") @Nullable
-            String unit,
+            @JsonPropertyDescription("seconds, share or per-second, if it is known") @Nullable String unit,
 
             @Nullable List<Point> points,
 
             @JsonPropertyDescription(
                     "Set if the comparison of routes decided. The points and the limit are then those of its successful requests.")
-            @Nullable
-            String route) {}
+            @Nullable String route) {}
 
     /** The values of the canaries and the baseline at one time. An unknown value is absent. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -37,12 +37,10 @@ final class TuneReportCommands {
         String key = "";
 
         @Option(names = "--file", paramLabel = "FILE", description = "The key's file (default: application.yaml).")
-        @Nullable
-        String file;
+        @Nullable String file;
 
         @Option(names = "--overlay", paramLabel = "NAME", description = "The overlay of the file (default: default).")
-        @Nullable
-        String cluster;
+        @Nullable String cluster;
 
         @Option(
                 names = "--limit",
@@ -102,8 +100,7 @@ final class TuneReportCommands {
                 names = "--overlay",
                 paramLabel = "NAME",
                 description = "The overlay of the key's file (default: default).")
-        @Nullable
-        String cluster;
+        @Nullable String cluster;
 
         @Override
         public Integer call() throws IOException {

@@ -3342,6 +3342,7 @@ export interface components {
             codedWarnings?: components["schemas"]["CodedWarning"][];
             checks?: string;
             noCanary?: string;
+            conditions?: string[];
             guards?: string[];
             abstained?: boolean;
         };

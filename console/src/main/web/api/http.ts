@@ -186,7 +186,7 @@ export async function call<T>(method: string, path: string, options: RequestOpti
 
 /** A cancellation lets the attempt in progress end, because only its response says whether it has stored the write. */
 async function callInTurn<T>(method: string, path: string, options: RequestOptions, submission: Submission) {
-  const accepted = path.endsWith("/vote") ? [...ACCIDENTS] : [];
+  const accepted = /(\/vote|(?<!\/import)\/check)$/.test(path) ? [...ACCIDENTS] : [];
   for (;;) {
     try {
       return await callOnce<T>(method, path, options, true, accepted);

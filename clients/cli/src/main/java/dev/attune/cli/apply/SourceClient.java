@@ -145,6 +145,7 @@ public final class SourceClient {
                         vote.codedWarnings(),
                         vote.checks(),
                         vote.noCanary(),
+                        vote.conditions(),
                         vote.guards(),
                         null)
                 : vote;

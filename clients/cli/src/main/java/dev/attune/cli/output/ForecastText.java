@@ -33,6 +33,7 @@ public final class ForecastText {
         else if (vote.checks() != null) lines.add("  checks of the protected environment: " + vote.checks());
         if (vote.guards() != null)
             lines.add("  guards of the protected environment: " + String.join(", ", vote.guards()));
+        ApiValues.orEmpty(vote.conditions()).forEach(each -> lines.add("  " + each));
         describeKeys(vote).forEach((key, line) -> {
             if (findCode(key).isEmpty()) lines.add("  " + line);
         });

@@ -23,7 +23,7 @@ final class ForecastTextTest {
                 .toList();
 
         assertThat(ForecastText.listWarnings(
-                        new VoteResponse(VoteResponse.ACCEPTED, "", keys, null, null, null, null, null)))
+                        new VoteResponse(VoteResponse.ACCEPTED, "", keys, null, null, null, null, null, null)))
                 .extracting(CodedWarning::code)
                 .containsExactly("variable-unset", "condition-fixed", "key-not-checked", "key-removed");
     }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param codedWarnings all warnings except those of the forecast, such as the instances and keys that it does not cover. Null for none
  * @param checks the row of the table of checks that the write would get, such as {@code canary}. Null outside protected environments
  * @param noCanary why the test of those checks would not run. Null if it would, or if they have none
+ * @param conditions a sentence each for the approvals and the freeze that the write would meet. Null for none
  * @param guards the names of the protection's guards that would count. Null for none
  * @param abstained true if the outcome is {@code unchecked} because all instances have abstained; otherwise null
  */
@@ -26,6 +27,7 @@ public record VoteResponse(
         @Nullable List<CodedWarning> codedWarnings,
         @Nullable String checks,
         @Nullable String noCanary,
+        @Nullable List<String> conditions,
         @Nullable List<String> guards,
         @Nullable Boolean abstained) {
     /** The outcome if an instance has agreed and none objects. */
@@ -57,6 +59,6 @@ public record VoteResponse(
 
     /** Creates a response without a forecast. */
     public VoteResponse(String outcome, String summary) {
-        this(outcome, summary, null, null, null, null, null, null);
+        this(outcome, summary, null, null, null, null, null, null, null);
     }
 }

@@ -225,6 +225,19 @@ public record EnvironmentSettings(
         });
     }
 
+    /** Returns a sentence for the approvals that a release needs, and one for the active freeze window. */
+    public List<String> describeConditions(long nowMillis) {
+        List<String> conditions = new ArrayList<>();
+        if (approvals > 0)
+            conditions.add(
+                    "The release needs " + approvals + (approvals == 1 ? " approval" : " approvals") + " in Attune.");
+        freeze(nowMillis)
+                .ifPresent(
+                        freeze -> conditions.add("Releases are frozen until " + Instant.ofEpochMilli(freeze.toMillis())
+                                + (freeze.reason().isEmpty() ? "." : ": " + freeze.reason())));
+        return conditions;
+    }
+
     /** Returns the active freeze window, if any. */
     public Optional<Freeze> freeze(long nowMillis) {
         for (Freeze each : freezes)

@@ -167,12 +167,15 @@ final class WriteTurn {
         return rollout.plan().files().stream().map(FileMove::file).toList();
     }
 
-    private Map<String, List<String>> listKeys() {
+    /** @param isWhole selects the files of which every key counts */
+    private Map<String, List<String>> listKeys(Predicate<Coordinate> isWhole) {
         Map<String, List<String>> keys = new TreeMap<>();
         plan.listWrittenKeys()
                 .forEach((file, written) -> keys.put(
                         file.toString(),
-                        written.names().size() > KEYS_MAX ? KeySet.WHOLE_FILE.names() : written.names()));
+                        isWhole.test(file) || written.names().size() > KEYS_MAX
+                                ? KeySet.WHOLE_FILE.names()
+                                : written.names()));
         return keys;
     }
 
@@ -242,7 +245,11 @@ final class WriteTurn {
         queue.join(
                 toKey(),
                 new WriteQueue.Entry(
-                        plan.metadata().author(), listKeys(), List.copyOf(listUsers()), Presence.ARRIVED, ""));
+                        plan.metadata().author(),
+                        listKeys(order::replaces),
+                        List.copyOf(listUsers()),
+                        Presence.ARRIVED,
+                        ""));
     }
 
     /** The CLI shows the message up to its last parenthesis. */
@@ -263,7 +270,7 @@ final class WriteTurn {
     /** Returns writes that keep the earlier writes of their keys, which are still in the queue, from overwriting them. */
     PlannedWrites overtake(PlannedWrites planned) {
         if (earlier.isEmpty() || !plan.setsValues()) return planned;
-        Map<String, List<String>> keys = listKeys();
+        Map<String, List<String>> keys = listKeys(_ -> false);
         PlannedWrites writes = planned;
         for (Ticket ticket : earlier)
             if (keys.entrySet().stream().anyMatch(each -> ticket.write().overlaps(each.getKey(), each.getValue())))

@@ -80,12 +80,6 @@ final class BatchAdmitter {
         return gate.admit(plan(view, batch, ended, mode, isFromAuthor(batch)).requireValid());
     }
 
-    /** Admits a content that its author is still editing, and need not mean yet. */
-    ReleaseGate.AdmittedPlan admitPreview(StoreView view, Batch batch) {
-        return gate.admit(
-                plan(view, batch, Set.of(), VersionMerger.Mode.ORDINARY, false).requireValid());
-    }
-
     /** Admits the contents of a draft, whose metadata has no permissions. */
     ReleaseGate.AdmittedPlan admitDraft(StoreView view, Batch batch) {
         return gate.admit(

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param summary one sentence, which names the instance and its reason after a rejection
  * @param warnings what the forecast does not cover, and other warnings
  * @param noCanary why a test on a canary is impossible; empty if it is possible, or nobody needs one
+ * @param conditions the approvals and the freeze that the write would meet
  * @param guards those of the protection that would count
  */
 public record DryRunVote(
@@ -42,9 +43,10 @@ public record DryRunVote(
         List<CodedWarning> warnings,
         RequiredChecks checks,
         String noCanary,
+        List<String> conditions,
         List<ProtectionGuard> guards) {
     public DryRunVote(Outcome outcome, String summary, List<VoteResponse.Key> forecast, List<CodedWarning> warnings) {
-        this(outcome, summary, forecast, warnings, RequiredChecks.UNPROTECTED, "", List.of());
+        this(outcome, summary, forecast, warnings, RequiredChecks.UNPROTECTED, "", List.of(), List.of());
     }
 
     public static final DryRunVote NO_VOTERS = unchecked("the change reaches no voting instance");
@@ -89,17 +91,22 @@ public record DryRunVote(
                 Stream.concat(warnings.stream(), further.stream()).toList(),
                 checks,
                 noCanary,
+                conditions,
                 guards);
     }
 
     /** Returns this vote with the checks that the write would get. */
     public DryRunVote withChecks(RequiredChecks required) {
-        return new DryRunVote(outcome, summary, forecast, warnings, required, noCanary, guards);
+        return new DryRunVote(outcome, summary, forecast, warnings, required, noCanary, conditions, guards);
     }
 
     /** Returns this vote with the reason why the write could not be tested. */
     public DryRunVote withoutCanary(String why) {
-        return new DryRunVote(outcome, summary, forecast, warnings, checks, why, guards);
+        return new DryRunVote(outcome, summary, forecast, warnings, checks, why, conditions, guards);
+    }
+
+    DryRunVote withConditions(List<String> met) {
+        return new DryRunVote(outcome, summary, forecast, warnings, checks, noCanary, met, guards);
     }
 
     /** Returns this vote with the guards of the applications that own the files or have voted. */
@@ -108,7 +115,7 @@ public record DryRunVote(
                 .flatMap(each -> settings.listGuards(each).stream())
                 .distinct()
                 .toList();
-        return new DryRunVote(outcome, summary, forecast, warnings, checks, noCanary, own);
+        return new DryRunVote(outcome, summary, forecast, warnings, checks, noCanary, conditions, own);
     }
 
     /** Omits the forecasts of applications that import a changed file, and that the caller may not see. */
@@ -129,6 +136,7 @@ public record DryRunVote(
                 ApiValues.emptyToNull(List.copyOf(all)),
                 checks == RequiredChecks.UNPROTECTED ? null : checks.word(),
                 checks.hasTest() && !noCanary.isEmpty() ? noCanary : null,
+                ApiValues.emptyToNull(conditions),
                 ApiValues.emptyToNull(guards.stream()
                         .filter(each -> each.application().equals(DeliveryDefaults.ALL_APPLICATIONS)
                                 || caller.rights().allows(Verb.READ, environment, each.application(), ""))

@@ -5,6 +5,7 @@ import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.RolloutLock;
+import dev.attune.config.settings.EnvironmentSettings;
 import dev.attune.config.settings.FileSettings;
 import dev.attune.config.settings.WriteStrategy;
 import dev.attune.model.AttuneException;
@@ -25,6 +26,7 @@ import dev.attune.services.write.course.RequiredChecks;
 import dev.attune.services.write.edits.Batch;
 import dev.attune.services.write.edits.Clearance;
 import dev.attune.services.write.edits.FileEdit;
+import dev.attune.services.write.effect.ApprovalQuery;
 import dev.attune.services.write.effect.CheckResult;
 import dev.attune.services.write.effect.ContentPreview;
 import dev.attune.services.write.effect.MissedVersion;
@@ -97,7 +99,12 @@ public final class DryRuns {
             PreparedWrite write = pipeline.submit(view, batch, DeliveryRequest.of(DeliveryRequest.Kind.UNVOTED))
                     .prepare();
             ReleaseGate.AdmittedPlan plan = write.plan();
+            EnvironmentSettings rules = plan.files()
+                    .getFirst()
+                    .allRules()
+                    .requiring(ApprovalQuery.find(plan.unwrap().files()).count());
             return vote(view, write.writes().operations(), view.revision(), plan.editsRule())
+                    .withConditions(rules.describeConditions(plan.metadata().timeMillis()))
                     .withChecks(chooseChecks(plan, plan.findPolicy()));
         });
     }
@@ -150,7 +157,7 @@ public final class DryRuns {
         return transactions.run(view -> {
             ContentPreview preview = new ContentPreview(admitter.read(view, file), base);
             try {
-                ReleaseGate.AdmittedPlan plan = admitter.admitPreview(view, batch);
+                ReleaseGate.AdmittedPlan plan = admitter.admitDraft(view, batch);
                 return preview.describe(plan.unwrap().files().get(0), plan.findPolicy());
             } catch (AttuneException e) {
                 return preview.describeRefusal(e);

@@ -40,7 +40,6 @@ import dev.attune.services.write.settings.SettingsService;
 import dev.attune.services.write.stops.Intent;
 import dev.attune.store.Command;
 import dev.attune.store.StagedTxn;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -135,16 +134,6 @@ final class ApplyDryRun {
         return emptySecrets;
     }
 
-    private void addConditions(EnvironmentSettings rules) {
-        if (rules.approvals() > 0)
-            conditions.add("The release needs " + rules.approvals()
-                    + (rules.approvals() == 1 ? " approval" : " approvals") + " in Attune.");
-        rules.freeze(metadata.timeMillis())
-                .ifPresent(
-                        freeze -> conditions.add("Releases are frozen until " + Instant.ofEpochMilli(freeze.toMillis())
-                                + (freeze.reason().isEmpty() ? "." : ": " + freeze.reason())));
-    }
-
     private void endRollouts(Coordinate file) {
         preparer.findPointerAfterStops(file).ifPresent(pointer -> {
             List<Operation> writes = new Transactions(new KeyspaceClient(keyspace))
@@ -189,7 +178,8 @@ final class ApplyDryRun {
         }
         files.forEach(each -> endRollouts(each.file()));
         release(files, isDirect ? Clearance.ROLLOUT : Clearance.FULL);
-        if (files.stream().anyMatch(PreparedFile::needsChange)) addConditions(rules);
+        if (files.stream().anyMatch(PreparedFile::needsChange))
+            conditions.addAll(rules.describeConditions(metadata.timeMillis()));
     }
 
     private void report(DesiredFile file, RuntimeException failure) {

@@ -151,6 +151,31 @@ final class EveryDoorEffectTest extends SharedNodeFixture {
         assertThat(trial.read(SHARED)).isEqualTo(FIRST);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "set " + SHARED + " KEY 900 --dry-run",
+                "put " + SHARED + " -f ENV/shared/default/limits.properties --dry-run",
+                "apply ENV ENV --self-heal --dry-run",
+                "put ENV-test/shared/limits.properties -f ENV/shared/default/limits.properties; promote ENV-test/shared ENV --dry-run"
+            })
+    void dryRun_namesTheApprovalsAndTheFreeze(String door) throws Exception {
+        Trial trial = share();
+
+        assertThat(trial.set(door, "own")).doesNotContain("approval", "frozen");
+        trial.pass("environment settings ENV --freeze now-1h..now+6h");
+        assertThat(trial.set(door, "daily")).contains("needs 2 approvals", "frozen until");
+    }
+
+    @Test
+    void check_reportsAnAccident_unlessItIsAccepted() throws Exception {
+        String check = "/api/v1/envs/" + share().name + "/apps/shared/files/limits.properties/check";
+
+        assertThat(rest().json("POST", check, "\n").toString()).contains("\"valid\":false", "empty-content");
+        assertThat(rest().accepting("empty-content").json("POST", check, "\n").toString())
+                .contains("\"valid\":true");
+    }
+
     @Test
     void approvedChange_isNotReleased_onceAStricterApplicationImportsItsFile() throws Exception {
         Trial trial = share();

@@ -225,6 +225,29 @@ class WriterControlTest {
                 .hasMessageContaining("base release: 1");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void waitingPut_replacesEarlierWrites_butNoEmergencyThatOvertakesIt(boolean overtaken) {
+        protect();
+        node.send("ben", "PUT", SHOP + "/keys/pool", "6").requireSuccess();
+        String edited = FIRST + "more: 1\n";
+        assertThat(node.send("ann", "PUT", SHOP, edited).text()).contains(ProtectedWrites.WAITS);
+        if (overtaken)
+            node.send("cai", "PUT", SHOP + "/keys/status?emergency=true&message=repair", "503")
+                    .requireSuccess();
+        send("POST", "/rollouts/1/promote", "");
+
+        Response put = node.send("ann", "PUT", SHOP, edited);
+
+        if (overtaken) {
+            assertThat(put.text()).contains("a later write by cai");
+            assertThat(read()).contains("status: 503", "pool: 6");
+        } else {
+            send("POST", "/rollouts/2/promote", "");
+            assertThat(read()).isEqualTo(edited);
+        }
+    }
+
     /** Lets an edit of the first release wait until another write has passed its test. */
     private void waitBehindPool(String content) {
         protect();

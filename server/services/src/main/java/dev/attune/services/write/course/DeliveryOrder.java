@@ -1,8 +1,11 @@
 package dev.attune.services.write.course;
 
+import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.settings.WriteStrategy;
+import dev.attune.model.config.Coordinate;
 import dev.attune.rollout.plan.RestartPlan;
+import dev.attune.services.write.edits.FileEdit;
 import dev.attune.services.write.gate.ReleaseGate;
 import dev.attune.services.write.plan.EditRebaser;
 import java.util.List;
@@ -65,6 +68,14 @@ public record DeliveryOrder(
         return plan.unwrap().files().stream()
                 .anyMatch(each ->
                         EditRebaser.isOutdated(each.snapshot(), each.resolved().edit()));
+    }
+
+    /** Returns whether the write replaces a file whatever its content is by then, and thus sets all its keys. */
+    public boolean replaces(Coordinate file) {
+        return plan.unwrap().batch().edits().stream()
+                .anyMatch(each -> each instanceof FileEdit.Put
+                        && each.file().equals(file)
+                        && each.base() == ReleaseMetadata.ANY_BASE);
     }
 
     /** Returns the locks on the files of the write, whichever keys they are for, without those that it ends. */

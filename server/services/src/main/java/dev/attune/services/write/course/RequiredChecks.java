@@ -46,7 +46,7 @@ public enum RequiredChecks {
     INTENDED("its effect is intended"),
     UNDO("the write is an undo"),
     EMERGENCY("the write is an emergency release"),
-    FLAG_OFF("the write only switches flags off"),
+    FLAG_OFF("the write only switches flags off, or creates flags that are off"),
     /** The vote, and a short test. Only the leader knows of an incident, so {@link #of} never returns this; see {@link IncidentRepair}. */
     INCIDENT(""),
     /** The writer cannot wait for minutes, or is a tuning policy, which has guards of its own. */

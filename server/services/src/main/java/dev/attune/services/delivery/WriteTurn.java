@@ -79,8 +79,12 @@ final class WriteTurn {
         List<Ticket> all = order.isProtected() ? queue.list(view, plan.environment()) : List.of();
         int position =
                 all.isEmpty() ? -1 : all.stream().map(Ticket::key).toList().indexOf(toKey());
-        this.earlier = (position < 0 ? all : all.subList(0, position))
-                .stream().filter(each -> each.write().replacedBy().isEmpty()).toList();
+        this.earlier = all.isEmpty()
+                ? all
+                : (position < 0 ? all : all.subList(0, position))
+                        .stream()
+                                .filter(each -> each.write().replacedBy().isEmpty())
+                                .toList();
         this.own = position < 0 ? null : all.get(position);
         if (own != null) users = new TreeSet<>(own.write().applications());
     }

@@ -8,6 +8,7 @@ import dev.attune.rollout.plan.RestartPlan;
 import dev.attune.services.write.edits.FileEdit;
 import dev.attune.services.write.gate.ReleaseGate;
 import dev.attune.services.write.plan.EditRebaser;
+import dev.attune.services.write.plan.Plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -65,9 +66,9 @@ public record DeliveryOrder(
 
     /** Returns whether an edit names a base release that is no longer current. */
     public boolean isOutdated() {
-        return plan.unwrap().files().stream()
-                .anyMatch(each ->
-                        EditRebaser.isOutdated(each.snapshot(), each.resolved().edit()));
+        for (Plan.PlannedEdit each : plan.unwrap().files())
+            if (EditRebaser.isOutdated(each.snapshot(), each.resolved().edit())) return true;
+        return false;
     }
 
     /** Returns whether the write replaces a file whatever its content is by then, and thus sets all its keys. */

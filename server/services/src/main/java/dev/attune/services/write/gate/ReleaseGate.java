@@ -98,6 +98,14 @@ public final class ReleaseGate {
     private static void checkReaders(Plan plan) {
         Batch batch = plan.batch();
         if (isExempt(batch) || batch.metadata().author().equals(WriteRecord.UNDO_AUTHOR)) return;
+        // Without such settings, no application is stricter than another.
+        if (plan.files().isEmpty()
+                || plan.files()
+                        .getFirst()
+                        .snapshot()
+                        .allRules()
+                        .applicationApprovals()
+                        .isEmpty()) return;
         List<Plan.PlannedEdit> gated = plan.files().stream()
                 .filter(each -> !each.exposures().isEmpty() || isOldRollback(each))
                 .toList();

@@ -239,7 +239,10 @@ export interface components {
             intended?: boolean;
             /** @description True if the last approval releases the change; otherwise absent. */
             releasesOnApproval?: boolean;
-            /** @description The approvals of the strictest application whose values it changes; absent unless it is open. */
+            /**
+             * Format: int32
+             * @description The approvals of the strictest application whose values it changes; absent unless it is open.
+             */
             requiredApprovals?: number;
             id: string;
             state: string;

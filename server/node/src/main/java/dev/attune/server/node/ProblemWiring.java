@@ -1,6 +1,9 @@
 package dev.attune.server.node;
 
 import dev.attune.http.RouteTable;
+import dev.attune.http.memory.RequestMemory;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import dev.attune.server.membership.LeaderTasks;
 import dev.attune.services.auth.AccessKeys;
 import dev.attune.services.auth.RefusedTokens;
@@ -126,10 +129,10 @@ final class ProblemWiring {
                 FileUseRecorder.ROUND_SECONDS, "file-uses", new FileUseRecorder(store, instances, clock)::runRound);
         CurrentReleaseScan credentials = PlaintextCredentials.createScan(store);
         shared.add("credentials", credentials);
-        everyNode.every(ROUND_SECONDS, "plaintext-credentials", credentials::runRound);
+        everyNode.every(ROUND_SECONDS, "plaintext-credentials", () -> runAsRequest(credentials));
         CurrentReleaseScan spellings = KeptSpellings.createScan(store);
         shared.add("spellings", spellings);
-        everyNode.every(ROUND_SECONDS, "yaml-spellings", spellings::runRound);
+        everyNode.every(ROUND_SECONDS, "yaml-spellings", () -> runAsRequest(spellings));
         everyNode.every(ROUND_SECONDS, "token-returns", tokens::recordReturns);
         ProblemRecorder recorder = new ProblemRecorder(store);
         leader.every(ROUND_SECONDS, "problem-events", () -> {
@@ -142,5 +145,17 @@ final class ProblemWiring {
             tokens.trim(clock.millis());
             sources.trim(clock.millis());
         });
+    }
+
+    /** A scan parses files of any size, so it shares the memory for that with the requests. If it gets none, its next round goes on. */
+    private void runAsRequest(CurrentReleaseScan scan) {
+        try {
+            new RequestMemory(core.host().memory(), () -> true).run(() -> {
+                scan.runRound();
+                return true;
+            });
+        } catch (AttuneException e) {
+            if (e.code() != ErrorCode.OVERLOADED) throw e;
+        }
     }
 }

@@ -76,6 +76,7 @@ final class ParsingLoadIT {
                 "prefix.yaml", "...\n%TAG ! !" + name + "\n---\na: [" + "!t 1,".repeat(8_000) + "1]"));
         try (ServerCluster cluster = prepare()) {
             RestClient api = start(cluster, "256m");
+            api.call("PUT", FILES + "first.properties", "a=1");
             for (Map.Entry<String, String> each : files.entrySet()) {
                 String file = "/apps/orders/files/" + each.getKey();
                 int status = api.send("PUT", "/api/v1/envs/test" + file, "p: 1\n" + each.getValue())

@@ -19,6 +19,15 @@ public final class ListLengths {
     /** A list and its lengths. */
     public record Change(String key, int before, int after) {}
 
+    /** Returns whether a content has a list, or an empty value that may have been one. Without either, its predecessor need not be read. */
+    public static boolean mayHaveLists(Document content) {
+        Map<String, String> keys = content.keys();
+        if (keys == null) return false;
+        for (Map.Entry<String, String> each : keys.entrySet())
+            if (each.getKey().indexOf('[') >= 0 || each.getValue().isEmpty()) return true;
+        return false;
+    }
+
     /** Returns whether two contents are worth parsing: the part in which they differ has several marks of list entries. That of most writes has none. */
     public static boolean mayDiffer(Bytes before, Bytes after) {
         int shorter = Math.min(before.size(), after.size());

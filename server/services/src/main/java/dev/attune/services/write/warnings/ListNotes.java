@@ -1,5 +1,6 @@
 package dev.attune.services.write.warnings;
 
+import dev.attune.config.format.Document;
 import dev.attune.config.format.ListLengths;
 import dev.attune.config.record.Excerpts;
 import dev.attune.http.RequestWarnings;
@@ -28,6 +29,8 @@ final class ListNotes {
                     || file.current() == 0
                     || each.resolved().restored() != null
                     || !content.format().hasKeys()) continue;
+            Document parsed = content.parsed();
+            if (parsed != null && !ListLengths.mayHaveLists(parsed)) continue;
             if (!ListLengths.mayDiffer(file.readCurrentContent(), content.bytes())) continue;
             for (ListLengths.Change list : compare(file, content))
                 notes.add("The list " + Excerpts.truncate(list.key(), KEY_LENGTH_MAX) + " of " + file.file()

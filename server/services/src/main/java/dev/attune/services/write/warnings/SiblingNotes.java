@@ -46,6 +46,7 @@ final class SiblingNotes {
             String prefix = findPrefix(edit.file().file());
             if (!prefix.isEmpty() && edit.content() != null) candidates.add(edit);
         }
+        if (candidates.isEmpty()) return;
         candidates.sort(Comparator.comparing(each -> each.snapshot().current() > 0));
         Map<String, String> notes = new LinkedHashMap<>();
         try {

@@ -90,13 +90,10 @@ final class SpringConfigClientIT {
     @Test
     void files_areOrderedAsTheRealServerOrdersThem_andMergedIntoOne() throws Exception {
         try (FacadeCluster centre = FacadeCluster.start(1, directory, "spring-config", "")) {
-            Map<String, String> files = Map.of(
-                    "orders/orders.yml", "a: 1\nb: 1\nlist: [x, z]\n",
-                    "orders/orders-prod.yml", "b: 2\n",
-                    "application/application.yml", "a: 3\nc: '${a}3'\n",
-                    "application/application-prod.yml", "a: 4\n");
-            files.forEach((name, text) ->
-                    centre.release(name.substring(0, name.indexOf('/')), name.substring(name.indexOf('/') + 1), text));
+            centre.release("orders", "orders.yml", "a: 1\nb: 1\nlist: [x, z]\n");
+            centre.release("orders", "orders-prod.yml", "b: 2\n");
+            centre.release("application", "application.yml", "a: 3\nc: '${a}3'\n");
+            centre.release("application", "application-prod.yml", "a: 4\n");
             String server = "http://" + centre.facades().get(0);
 
             assertThat(get(server + "/orders/prod"))

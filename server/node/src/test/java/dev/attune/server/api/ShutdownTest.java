@@ -18,6 +18,7 @@ final class ShutdownTest {
     private static final String FILE = OrdersOnNode.path("prod", "app.properties");
 
     @Test
+    @SuppressWarnings("try") // Closing the node early is the subject.
     void storedWriteThatWaitsForAnInstance_getsItsResponse(@TempDir Path directory) throws Exception {
         CompletableFuture<Boolean> applying = new CompletableFuture<>();
         CompletableFuture<Boolean> done = new CompletableFuture<>();

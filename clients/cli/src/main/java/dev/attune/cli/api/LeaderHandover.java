@@ -38,11 +38,10 @@ final class LeaderHandover {
             return blindRetries > 0;
         }
         hasEnded = voters.stream().anyMatch(each -> each.info().leader() && !isFull(each));
+        // No voter is ready during the election itself, so it is enough that one responds.
         return voters.stream().anyMatch(LeaderHandover::isFull)
                 && voters.stream()
-                        .anyMatch(each -> !isFull(each)
-                                && each.replica().appliedIndex() != null
-                                && each.upkeep().notReady() == null);
+                        .anyMatch(each -> !isFull(each) && each.replica().appliedIndex() != null);
     }
 
     private static boolean isFull(MemberReport member) {

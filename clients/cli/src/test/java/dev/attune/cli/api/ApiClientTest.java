@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Answers that begin well and do not end so. */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -126,9 +127,10 @@ final class ApiClientTest {
         assertThat(attempts).hasValue(expected);
     }
 
-    @Test
-    void noSpace_isRetried_whileTheLeaderHandsOver() {
-        AtomicInteger attempts = refuseForLackOfSpace("full full free");
+    @ParameterizedTest
+    @ValueSource(strings = {"full full free", "full electing electing"})
+    void noSpace_isRetried_whileTheLeaderHandsOver(String members) {
+        AtomicInteger attempts = refuseForLackOfSpace(members);
 
         client(20).call(ApiRequest.of("DELETE", ApiPath.of("full")));
 
@@ -161,7 +163,11 @@ final class ApiClientTest {
                             each.equals("learner") ? each : "voter",
                             reports.isEmpty(),
                             each.equals("down") ? "" : ",'appliedIndex':1",
-                            each.equals("full") ? ",'diskFull':true" : "")
+                            switch (each) {
+                                case "full" -> ",'diskFull':true";
+                                case "electing" -> ",'notReady':'no leader'";
+                                default -> "";
+                            })
                     .replace('\'', '"'));
         serveJson("/api/v1/cluster/members", "{\"members\":" + reports + "}");
         AtomicInteger attempts = new AtomicInteger();

@@ -247,7 +247,8 @@ public final class ReplicatedKeyspace implements Keyspace {
         // Validated again, so that no member can append a command that this one would have refused.
         Command decoded = CommandCodec.decode(command);
         check(decoded);
-        space.check(decoded);
+        // A former leader must send the writer on, however full its own disk is.
+        if (host.leading() || log.status().isLeader()) space.check(decoded);
         return admit(decoded, command.length, MemoryBudget.READ_WEIGHT, () -> log.propose(command));
     }
 

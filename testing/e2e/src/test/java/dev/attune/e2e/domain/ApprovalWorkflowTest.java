@@ -230,7 +230,7 @@ final class ApprovalWorkflowTest extends SharedNodeFixture {
         ok("environment create thawed");
         String ended = IntStream.range(1900, 1963)
                 .mapToObj(year ->
-                        "{\"from\": \"%1$d-01-01T00:00:00Z\", \"to\": \"%1$d-01-02T00:00:00Z\"}".formatted(year))
+                        "{\"from\": \"%1$s-01-01T00:00:00Z\", \"to\": \"%1$s-01-02T00:00:00Z\"}".formatted(year))
                 .collect(Collectors.joining(","));
         RestClient.of(node.cli().endpoints())
                 .withToken(node.cli().token())

@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.attune.client.AttuneClient;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
+import dev.attune.services.base.audit.WriteLog;
 import java.time.Duration;
 import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,8 +26,21 @@ final class WriteCostTest extends VotingFixture {
             "attune_session_frames_received_total",
             "attune_session_frames_sent_total");
 
+    // A line costs up to 40 KB in the test runner, depending on the log format that earlier tests have installed.
+    private final Logger writeLog = Logger.getLogger(WriteLog.class.getName());
+
+    @BeforeEach
+    void muteWriteLog() {
+        writeLog.setLevel(Level.OFF);
+    }
+
+    @AfterEach
+    void restoreWriteLog() {
+        writeLog.setLevel(null);
+    }
+
     @ParameterizedTest
-    @CsvSource({"0, 2400, 2, 2, 82", "3, 2950, 12, 11, 235"})
+    @CsvSource({"0, 2400, 2, 2, 82", "3, 2950, 12, 11, 205"})
     void writeOfOneKibibyte_staysWithinItsBudget(
             int voters, double logBytes, double received, double sent, long kilobytes) throws Exception {
         for (int i = 0; i < voters; i++) connect("i" + i, new Pool());

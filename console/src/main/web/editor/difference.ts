@@ -31,6 +31,11 @@ class Removed extends WidgetType {
     return block;
   }
 
+  /** A click places the cursor, so that typing does not go to where the cursor was. */
+  override ignoreEvent(): boolean {
+    return false;
+  }
+
   override get estimatedHeight(): number {
     return this.text.length * 20;
   }

@@ -3,7 +3,7 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirro
 import { bracketMatching, indentOnInput } from "@codemirror/language";
 import { setDiagnostics } from "@codemirror/lint";
 import { highlightSelectionMatches, searchKeymap } from "@codemirror/search";
-import { EditorState, Transaction, type Extension, type Text } from "@codemirror/state";
+import { EditorState, Transaction, type ChangeSpec, type Extension, type Text } from "@codemirror/state";
 import {
   EditorView,
   drawSelection,
@@ -14,13 +14,14 @@ import {
 } from "@codemirror/view";
 import type { Check } from "../api/types";
 import { restoreLineEnds } from "../text/line-ends";
+import { compare, lines } from "../text/lines";
 import type { KnownKey } from "../text/schema";
 import { localize } from "../i18n/server";
 import { completion } from "./complete";
 import { compareWith, difference } from "./difference";
 import { languageOf } from "./language";
 import { looks } from "./looks";
-import { secretChips } from "./secrets";
+import { secretMasks } from "./secrets";
 
 /** A range of text. Lines and columns count from 1, and the end is exclusive. */
 export interface Place {
@@ -70,7 +71,7 @@ export function openEditor(host: HTMLElement, options: () => EditorOptions): Edi
       current = original = text;
       // Not undoable: undoing a merge would silently revert the other person's release.
       view.dispatch({
-        changes: { from: 0, to: view.state.doc.length, insert: text },
+        changes: findChanges(view.state.doc.toString(), lines(text).join("\n")),
         annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(false)],
       });
     },
@@ -107,6 +108,18 @@ export function openEditor(host: HTMLElement, options: () => EditorOptions): Edi
   };
 }
 
+/** Replaces only what differs, so that the cursor stays in its line and a mask stays selected. */
+function findChanges(before: string, after: string): ChangeSpec {
+  const split = (text: string) => text.split(/(?<=\n)|(?=\{sealed:)/);
+  const [old, next] = [split(before), split(after)];
+  const offset = (count: number) => old.slice(0, count).reduce((sum, { length }) => sum + length, 0);
+  return compare(old, next).map(({ oldFrom, oldTo, newFrom, newTo }) => ({
+    from: offset(oldFrom),
+    to: offset(oldTo),
+    insert: next.slice(newFrom, newTo).join(""),
+  }));
+}
+
 function toOffset(doc: Text, line: number, column: number): number {
   const { from, to } = doc.line(Math.max(1, Math.min(line, doc.lines)));
   return Math.min(to, from + Math.max(0, column - 1));
@@ -126,7 +139,7 @@ function createExtensions(options: () => EditorOptions): Extension {
     highlightSpecialChars(),
     languageOf(file),
     completion(file, () => options().keys),
-    secretChips,
+    secretMasks,
     looks,
     EditorState.readOnly.of(readOnly),
     EditorView.lineWrapping,

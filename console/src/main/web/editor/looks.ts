@@ -15,7 +15,13 @@ export const looks = EditorView.theme({
     background: "color-mix(in srgb, var(--accent) 24%, transparent) !important",
   },
   ".cm-selectionMatch": { backgroundColor: "color-mix(in srgb, var(--amber) 18%, transparent)" },
-  ".secret": { padding: "1px 8px", color: "var(--violet)", backgroundColor: "var(--violet-tint)", borderRadius: "9px" },
+  // Translucent, because the selection is drawn behind it.
+  ".secret": {
+    padding: "1px 8px",
+    color: "var(--violet)",
+    backgroundColor: "color-mix(in srgb, var(--violet) 12%, transparent)",
+    borderRadius: "9px",
+  },
   ".added": { backgroundColor: "var(--green-tint)" },
   ".removed": { padding: "0 2px 0 6px", backgroundColor: "var(--red-tint)" },
   ".removed del": { display: "block", whiteSpace: "pre-wrap", textDecoration: "none", color: "var(--soft)" },

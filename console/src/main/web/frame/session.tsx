@@ -3,9 +3,11 @@ import { useState } from "preact/hooks";
 import { Problem, api, call, invalidInput, read, toProblem } from "../api/http";
 import { ONCE, mutate, useReading } from "../api/live";
 import { currentUser, type Caller } from "../api/rights";
+import { useStore } from "../state/store";
 import { Button } from "../ui/button";
 import { Snippet } from "../ui/card";
 import { Dialog } from "../ui/dialog";
+import { opened } from "../ui/dialog-state";
 import { Field } from "../ui/fields";
 import { Form, FormValues } from "../ui/form";
 import { ErrorNotice } from "../ui/shown";
@@ -58,6 +60,9 @@ async function identify(signal: AbortSignal): Promise<Caller> {
 function ExpiredDialog() {
   // Nothing works without a session, so the dialog opens again when it is closed.
   const [attempt, setAttempt] = useState(0);
+  // A reset of the user's own password ends the session, and the login needs the password that is shown.
+  const shown = useStore(opened);
+  if (shown && "once" in shown) return null;
   return (
     <Dialog key={attempt} title={t.logInTitle} close={() => setAttempt(attempt + 1)}>
       <p>{t.sessionExpired}</p>

@@ -427,6 +427,7 @@ export const en = {
   rawKeys: "Raw keys",
   grantsLabel: "Permissions on environment / application / file or overlay/file (* matches any text)",
   addGrant: "Add grant",
+  expired: "Expired",
   removeGroupEffect: "Its tokens and users lose these permissions immediately.",
   users: "Users",
   createUser: "Create user",

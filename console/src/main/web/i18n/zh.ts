@@ -421,6 +421,7 @@ export const zh: Words = {
   rawKeys: "原始键",
   grantsLabel: "权限：环境 / 应用 / 文件，或“集群/文件”（* 匹配任意文本）",
   addGrant: "添加授权",
+  expired: "已过期",
   removeGroupEffect: "组内的令牌和用户将立即失去这些权限。",
   users: "用户",
   createUser: "创建用户",

@@ -1,10 +1,12 @@
 import { useMemo } from "preact/hooks";
-import { filePath, readVersion, type Version } from "../api/files";
+import { filePath, maskNewSecrets, readVersion, type Version } from "../api/files";
 import type { GrayRuleList } from "../api/generated";
 import { invalidInput } from "../api/http";
 import { ONCE, useLive, useReading } from "../api/live";
+import { isRefusal } from "../api/read-status";
 import type { Content } from "../text/content";
-import { displayText } from "../text/marks";
+import { compare, lines } from "../text/lines";
+import { MASK, displayText } from "../text/marks";
 import { canKeepBoth, mergeTexts, type Conflict } from "../text/merge";
 import { Button } from "../ui/button";
 import { Sides } from "../ui/conflicts";
@@ -80,7 +82,10 @@ function MergeOffer({ draft, current, save, children }: OfferProps) {
       conflicts.filter((_, i) => choices[i] !== "both"),
     );
     if (keys.length === 0) return save(merged);
-    const secret = keys.find(({ mine, theirs }) => mine.secret || theirs.secret);
+    const masks = await findMaskedLines(draft);
+    const secret = keys.find(
+      ({ mine, theirs }) => mine.secret || theirs.secret || mine.source.some((line) => masks.has(line)),
+    );
     if (secret) throw invalidInput(t.secretConflict(secret.mine.key));
     const shown = keys.map(({ mine, theirs }) => ({
       mine: `${mine.key} = ${mine.value}`,
@@ -95,22 +100,43 @@ function MergeOffer({ draft, current, save, children }: OfferProps) {
       ).then(save);
     openDialog(<ConflictDialog conflicts={shown} merge={keep} />);
   };
+  const choose = async () => {
+    const masks = await findMaskedLines(draft);
+    const show = (text: string) =>
+      lines(text)
+        .map((line) => masks.get(line) ?? line)
+        .join("\n");
+    openDialog(
+      <ConflictDialog conflicts={conflicts} byLines={canMergeLines(draft, current)} show={show} merge={merge} />,
+    );
+  };
   const action =
     conflicts.length === 0 ? (
       <Button label={t.merge} onClick={() => merge([])} />
     ) : (
-      <Button
-        label={t.resolveConflicts}
-        onClick={() =>
-          openDialog(<ConflictDialog conflicts={conflicts} byLines={canMergeLines(draft, current)} merge={merge} />)
-        }
-      />
+      <Button label={t.resolveConflicts} onClick={choose} />
     );
   return (
     <Notice tone="warning" action={action}>
       {children}
     </Notice>
   );
+}
+
+/** Returns what to show for each line with a typed secret. If the server refuses the draft, any typed line may have one. */
+async function findMaskedLines({ file, base, content }: Draft): Promise<Map<string, string>> {
+  const masked = await maskNewSecrets(file, content).catch((failure: unknown) => {
+    if (!isRefusal(failure)) throw failure;
+    return base;
+  });
+  const [typed, safe] = [lines(content.text), lines((masked ?? content).text)];
+  const masks = new Map<string, string>();
+  for (const { oldFrom, oldTo, newFrom, newTo } of compare(typed, safe)) {
+    const paired = masked !== base && oldTo - oldFrom === newTo - newFrom;
+    for (let i = oldFrom; i < oldTo; i++) masks.set(typed[i]!, paired ? safe[newFrom + i - oldFrom]! : MASK);
+  }
+  masks.delete("");
+  return masks;
 }
 
 function canMergeLines({ base, content }: Draft, current: Version): boolean {
@@ -125,9 +151,11 @@ function mergeDraft(draft: Draft, current: Version): (string | Conflict)[] {
 function ConflictDialog({
   conflicts,
   byLines,
+  show = (text) => text,
   merge,
 }: {
   byLines?: boolean;
+  show?: (text: string) => string;
   conflicts: Conflict[];
   merge: (choices: Choice[]) => Promise<void>;
 }) {
@@ -146,7 +174,7 @@ function ConflictDialog({
           sides={Object.fromEntries(
             (byLines ? listChoices(conflict) : (["mine", "theirs"] as const)).map((side) => [
               side,
-              <code class="block">{displayText(resolve(conflict, side)) || t.emptyValue}</code>,
+              <code class="block">{displayText(show(resolve(conflict, side))) || t.emptyValue}</code>,
             ]),
           )}
         />

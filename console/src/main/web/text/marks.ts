@@ -6,14 +6,20 @@ export interface Segment {
   changed: boolean;
 }
 
-const TOKENS = /\{sealed:[\w.~:@+-]+\}|\{secret\}.*|\w+|[^]/gu;
+const TOKENS = /(?:\{sealed:[\w.~:@+-]+\})+|\{secret\}.*|\w+|[^]/gu;
 const TOKENS_MAX = 400;
 
 export const MASK = "••••••";
 
+/** Precedes plaintext that the server is to encrypt. */
+export const MARK = "{secret}";
+
+/** Adjacent ciphertexts are one secret. */
+export const CIPHERTEXTS = /(?:\{sealed:[\w.~:@+-]+\})+/g;
+
 /** Returns the text to show for a secret. The ciphertext of an empty value has a fixed length. */
 export function maskSecret(secret: string): string {
-  return /^\{sealed:.*~[\w-]{118}\}$/.test(secret) ? `‹${t.valueNotSet}›` : MASK;
+  return /^\{sealed:[^}]*~[\w-]{118}\}$/.test(secret) ? `‹${t.valueNotSet}›` : MASK;
 }
 
 /** Splits a line into the words that it shares with its counterpart in a diff, and those that differ. */
@@ -37,7 +43,8 @@ export function markChanges(line: string, counterpart: string): Segment[] {
 /** Prepares a line for display: masks secrets, and names the characters that have no visible shape. */
 export function displayText(text: string): string {
   return text
-    .replace(/\{sealed:[\w.~:@+-]+\}|(?<![${])\{secret\}.*/g, maskSecret)
+    .replace(/(?<![${])\{secret\}.*/g, MASK)
+    .replace(CIPHERTEXTS, maskSecret)
     .replace(
       /(?![ \t\r\n])[\p{Cc}\p{Cf}\p{Z}]/gu,
       (character) => `‹U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, "0")}›`,

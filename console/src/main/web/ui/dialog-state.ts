@@ -1,10 +1,10 @@
 import type { JSX } from "preact";
 import { Store } from "../state/store";
 
-/** The open dialog, or the failure that is shown in its place. */
-export const opened = new Store<{ dialog: JSX.Element; back?: JSX.Element } | { failure: unknown } | undefined>(
-  undefined,
-);
+/** The open dialog, or the failure that is shown in its place. `once` marks a dialog that cannot be opened again. */
+export const opened = new Store<
+  { dialog: JSX.Element; back?: JSX.Element; once?: true } | { failure: unknown } | undefined
+>(undefined);
 
 /** Why the button that the user has just pressed is blocked. */
 export const refusal = new Store<string | undefined>(undefined);

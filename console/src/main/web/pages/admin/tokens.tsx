@@ -6,9 +6,11 @@ import type { Token } from "../../api/types";
 import { Button } from "../../ui/button";
 import { Card, Snippet } from "../../ui/card";
 import { Dialog, FormDialog, confirmAction, openDialog } from "../../ui/dialog";
+import { opened } from "../../ui/dialog-state";
 import { Field, Filter, matchesFilter } from "../../ui/fields";
 import { FormValues } from "../../ui/form";
 import { Shown } from "../../ui/shown";
+import { Pill } from "../../ui/status";
 import { Table } from "../../ui/table";
 import { Time } from "../../ui/time";
 import { t, translate } from "../../i18n/words";
@@ -86,7 +88,12 @@ export function Tokens({ delegated }: { delegated?: boolean }) {
                 title: t.expires,
                 labeled: true,
                 kind: "soft",
-                cell: ({ expires }) => (expires ? <Time at={expires} /> : t.never),
+                cell: ({ expires }) => (
+                  <>
+                    {expires ? <Time at={expires} /> : t.never}{" "}
+                    {expires && Date.parse(expires) <= Date.now() && <Pill tone="failed" label={t.expired} />}
+                  </>
+                ),
               },
               {
                 kind: "actions",
@@ -159,10 +166,11 @@ function DelegatedTokenDialog() {
 
 /** Shows a secret that the server returns only once. */
 export function showOnce(title: string, secret: string): void {
-  openDialog(
+  const dialog = (
     <Dialog title={title}>
       <p>{t.copyNow}</p>
       <Snippet text={secret} />
-    </Dialog>,
+    </Dialog>
   );
+  opened.set({ dialog, once: true });
 }

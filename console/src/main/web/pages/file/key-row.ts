@@ -7,6 +7,8 @@ export interface KeyRow extends KeyEntry {
   /** Present if the draft changes the key. */
   change?: Omit<KeyChange, "key">;
   removed?: boolean;
+  /** Whether this is a new secret that waits for its value, and is not in the draft yet. */
+  blank?: boolean;
   /** Whether a later document of the file sets the same key. */
   shadowed: boolean;
 }

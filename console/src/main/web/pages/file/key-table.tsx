@@ -6,6 +6,7 @@ import { ONCE, useReading } from "../../api/live";
 import { checkPermission } from "../../api/rights";
 import type { KeyChange } from "../../api/types";
 import type { Editing } from "../../release/editing";
+import { MARK } from "../../text/marks";
 import { Button } from "../../ui/button";
 import { Card } from "../../ui/card";
 import { FormDialog, openDialog } from "../../ui/dialog";
@@ -47,7 +48,12 @@ export function KeyTable({ editing, released, loading, changes, switcher, chosen
   );
   const drafted = useRef(released);
   drafted.current = editing.changed ? (parsing.value?.keys ?? drafted.current) : released;
-  const rows = useMemo(() => joinRows(released, drafted.current, changes), [released, drafted.current, changes.length]);
+  // A release needs the value of a new secret, so its key joins the draft only with one.
+  const [blanks, setBlanks] = useState<string[]>([]);
+  const rows = useMemo(
+    () => [...toBlankRows(blanks), ...joinRows(released, drafted.current, changes)],
+    [released, drafted.current, changes.length, blanks],
+  );
   const [filter, setFilter] = useState("");
   useLayoutEffect(() => setFilter(rows.findIndex((row) => row.key === chosen) >= PORTION ? chosen : ""), [chosen]);
   const facts = useKeyFacts(file, editing.draft.base.release);
@@ -60,7 +66,14 @@ export function KeyTable({ editing, released, loading, changes, switcher, chosen
     setRenumbering(true);
     return work.finally(() => setRenumbering(false));
   };
-  const remove = ({ key, profile }: KeyRow) => lockDuring(edit({ key, profile, remove: true }));
+  const dropBlank = (key: string) => setBlanks((all) => all.filter((each) => each !== key));
+  const add = async (change: KeyEdit) => {
+    if (change.value !== MARK) await edit(change);
+    dropBlank(change.key);
+    if (change.value === MARK) setBlanks((all) => [...all, change.key]);
+  };
+  const remove = ({ key, profile, blank }: KeyRow) =>
+    blank ? dropBlank(key) : lockDuring(edit({ key, profile, remove: true }));
   const undo = (row: KeyRow) =>
     lockDuring(editing.apply((latest) => undoRow({ ...editing.draft, content: latest }, released, row)));
   const locked = renumbering || outdated || loading;
@@ -87,7 +100,11 @@ export function KeyTable({ editing, released, loading, changes, switcher, chosen
             chosen={row.key === chosen && !row.profile}
             onTyping={onTyping}
             hold={editing.hold}
-            save={(value) => edit({ key: row.key, profile: row.profile, value })}
+            save={(value) =>
+              row.blank
+                ? add({ key: row.key, value: MARK + value })
+                : edit({ key: row.key, profile: row.profile, value })
+            }
           />
           {!row.change && facts.lastChanges.get(row.key)?.policy && <Pill tone="tuned" label={t.autoTuned} />}
         </>
@@ -129,9 +146,7 @@ export function KeyTable({ editing, released, loading, changes, switcher, chosen
                 label={t.markSecret(row.key)}
                 blocked={forbidden}
                 disabled={locked}
-                onClick={() =>
-                  edit({ key: row.key, profile: row.profile, value: `{secret}${row.value}`, type: "string" })
-                }
+                onClick={() => edit({ key: row.key, profile: row.profile, value: MARK + row.value, type: "string" })}
               />
             )}
             <Button
@@ -159,7 +174,7 @@ export function KeyTable({ editing, released, loading, changes, switcher, chosen
           icon="add"
           label={t.addKey}
           blocked={forbidden}
-          onClick={() => openDialog(<AddKeyDialog existing={drafted.current} add={edit} />)}
+          onClick={() => openDialog(<AddKeyDialog existing={drafted.current} add={add} />)}
         />
       }
     >
@@ -195,6 +210,21 @@ function toRows(entries: KeyEntry[]): KeyRow[] {
     .reverse();
 }
 
+function toBlankRows(keys: string[]): KeyRow[] {
+  const place = { profile: "", comment: "", line: 0, column: 0, endLine: 0, endColumn: 0 };
+  return keys.map((key) => ({
+    ...place,
+    key,
+    id: key,
+    value: "",
+    type: "string",
+    secret: true,
+    unset: true,
+    shadowed: false,
+    blank: true,
+  }));
+}
+
 function joinRows(released: KeyEntry[], drafted: KeyEntry[], changes: KeyChange[]): KeyRow[] {
   if (released === drafted) return toRows(released);
   const remaining = new Map(toRows(released).map((row) => [row.id, row]));
@@ -216,7 +246,7 @@ function AddKeyDialog({ existing, add }: { existing: KeyEntry[]; add: (edit: Key
     const [value = ""] = values.all("value");
     if (existing.some((entry) => entry.key === key && !entry.profile)) throw invalidInput(t.alreadyExists(key));
     return add(
-      type === "secret" ? { key, value: `{secret}${value}` } : { key, value, type: type === "auto" ? undefined : type },
+      type === "secret" ? { key, value: MARK + value } : { key, value, type: type === "auto" ? undefined : type },
     );
   };
   return (
@@ -225,7 +255,7 @@ function AddKeyDialog({ existing, add }: { existing: KeyEntry[]; add: (edit: Key
       <Select<string> label={t.type} value={type} onChange={setType} options={t.valueTypes} />
       <label class="field">
         <span>{t.value}</span>
-        <textarea name="value" class="code" spellcheck={false} />
+        <textarea name="value" class={`code ${type === "secret" ? "concealed" : ""}`} spellcheck={false} />
       </label>
     </FormDialog>
   );

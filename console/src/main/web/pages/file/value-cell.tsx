@@ -102,7 +102,7 @@ function ValueInput({ row, onTyping, save, close }: Pick<Props, "row" | "onTypin
     <div class="stack tight">
       <textarea
         ref={input}
-        class="value-input code"
+        class={`value-input code ${row.secret ? "concealed" : ""}`}
         rows={Math.min(8, Math.max(lines(value).length, Math.ceil(value.length / 36)))}
         spellcheck={false}
         readOnly={saving}

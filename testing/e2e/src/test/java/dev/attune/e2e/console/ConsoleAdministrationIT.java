@@ -199,6 +199,46 @@ class ConsoleAdministrationIT extends ConsoleFixture {
     }
 
     @Test
+    void resetOfTheOwnPassword_showsTheNewOneBeforeTheLogin() throws Exception {
+        String old = api("POST", "users", "{\"name\": \"forgetful\", \"role\": \"admin\"}")
+                .path("password")
+                .asString();
+        browser.forget();
+        browser.open("admin?tab=users");
+        logInByPassword("forgetful", old);
+        browser.clickInRow("forgetful", "Reset password");
+        browser.page()
+                .waitForResponse(
+                        response -> response.url().endsWith("/whoami") && response.status() == 401,
+                        () -> browser.click("Reset password"));
+        browser.sees("Password of forgetful");
+
+        assertThat(browser.page().locator("dialog[open]").count()).isOne();
+        String password =
+                browser.page().locator("dialog code, dialog pre").first().innerText();
+        browser.click("Close");
+        logInByPassword("forgetful", password);
+        api("DELETE", "users/forgetful", "");
+        logIn(server.token());
+    }
+
+    private void logInByPassword(String name, String password) {
+        browser.fill("User name", name);
+        browser.fill("Password", password);
+        browser.press("Enter");
+        browser.holds("!document.querySelector('[name=password]')");
+    }
+
+    @Test
+    void expiredToken_isMarked() throws Exception {
+        api("POST", "tokens", "{\"name\": \"brief\", \"role\": \"reader\", \"validSeconds\": 1}");
+        browser.open("admin?tab=tokens");
+
+        browser.page().locator("tr:has-text('brief')").getByText("Expired").waitFor();
+        assertThat(browser.text()).containsOnlyOnce("Expired");
+    }
+
+    @Test
     void removalOfAnAdministrator_listsTheTokenThatTheyCreated() throws Exception {
         String password = api("POST", "users", "{\"name\": \"leaver\", \"role\": \"admin\"}")
                 .path("password")

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param groups the groups whose grants are included in {@code rights}
  * @param rightsRevision the store revision at which the permissions were read; a later change may have revoked them
  * @param keyGrants the access to raw keys, in addition to that of the role
+ * @param login whether the credential comes from a login, or is a browser session
  */
 public record Principal(
         String name,
@@ -31,7 +32,8 @@ public record Principal(
         FilePermissions rights,
         List<String> groups,
         long rightsRevision,
-        List<KeyGrant> keyGrants) {
+        List<KeyGrant> keyGrants,
+        boolean login) {
     /** A caller without a credential. */
     public static final Principal ANONYMOUS = new Principal("anonymous", Optional.empty(), "");
 
@@ -49,7 +51,7 @@ public record Principal(
             FilePermissions rights,
             List<String> groups,
             long rightsRevision) {
-        this(name, role, tokenId, expiresMillis, rights, groups, rightsRevision, List.of());
+        this(name, role, tokenId, expiresMillis, rights, groups, rightsRevision, List.of(), false);
     }
 
     /** Creates a principal with the permissions of its role and a token that never expires. */
@@ -77,7 +79,7 @@ public record Principal(
     /** Returns this caller with only its permissions to read files, so that every secret is masked. */
     public Principal toMaskedReader() {
         return new Principal(
-                name, role, tokenId, expiresMillis, rights.onlyReading(), groups, rightsRevision, keyGrants);
+                name, role, tokenId, expiresMillis, rights.onlyReading(), groups, rightsRevision, keyGrants, login);
     }
 
     /** Returns whether this caller's instances of an application are observers, which never vote. */

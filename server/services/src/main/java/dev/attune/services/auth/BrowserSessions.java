@@ -171,7 +171,8 @@ public final class BrowserSessions {
                 holder.rights(),
                 holder.groups(),
                 Math.min(revision, holder.rightsRevision()),
-                holder.keyGrants());
+                holder.keyGrants(),
+                true);
     }
 
     private static CompletableFuture<Principal> anonymousWithoutToken(Throwable failure) {

@@ -172,7 +172,8 @@ public final class TokenService implements Authorizer {
                         toPermissions(Role.SCOPED, rights),
                         sources,
                         revision,
-                        keyGrants.intern(rights.keys())));
+                        keyGrants.intern(rights.keys()),
+                        false));
     }
 
     /** Completes with the principal of the token with this id. Fails like {@link #authenticate}. */
@@ -453,7 +454,7 @@ public final class TokenService implements Authorizer {
         String id = record.id();
         limiter.admit(id);
         if (!record.isOfLogin()) activity.mark(id);
-        if (record.scope().equals(Scope.NONE))
+        if (record.scope().equals(Scope.NONE) && !record.isOfLogin())
             return CompletableFuture.completedFuture(
                     new Principal(record.name(), Optional.of(record.role()), id, record.expiresMillis(), revision));
         return groups.resolve(record.scope())
@@ -465,7 +466,8 @@ public final class TokenService implements Authorizer {
                         toPermissions(record.role(), rights),
                         record.scope().groups(),
                         revision,
-                        keyGrants.intern(rights.keys())));
+                        keyGrants.intern(rights.keys()),
+                        record.isOfLogin()));
     }
 
     /** Returns the permissions that a request with this role and scope would have. Blocks. */

@@ -231,7 +231,7 @@ final class CrashDetectorTest {
         fleet.forEach(Connection::lose);
         pass(60);
         var own = new FilePermissions(List.of(new Grant("prod", "orders", "*", Set.of(Verb.READ))));
-        var team = new Principal("team", Optional.of(Role.SCOPED), "", 0, own, List.of(), 0, List.of());
+        var team = new Principal("team", Optional.of(Role.SCOPED), "", 0, own, List.of(), 0, List.of(), false);
 
         CrashInfo crash = new CrashService(store, clock).list(team, "prod", "").get(0);
         assertThat(crash.died()).isEqualTo(5);

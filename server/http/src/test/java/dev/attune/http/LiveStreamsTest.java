@@ -69,7 +69,8 @@ final class LiveStreamsTest {
         var grants = IntStream.range(0, 64)
                 .mapToObj(i -> new KeyGrant(i + "k".repeat(500), false))
                 .toList();
-        Principal caller = new Principal("a", Optional.empty(), "a", 0, FilePermissions.NONE, List.of(), 1, grants, false);
+        Principal caller =
+                new Principal("a", Optional.empty(), "a", 0, FilePermissions.NONE, List.of(), 1, grants, false);
 
         Runnable first = streams.add(caller, () -> {});
         long counted = share.used();

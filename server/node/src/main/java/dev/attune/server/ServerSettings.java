@@ -205,8 +205,7 @@ final class ServerSettings {
 
     @Option(
             names = "--restore-hold",
-            description =
-                    "With --restore: send no notifications and release no scheduled changes until attune cluster accept-restore.")
+            description = "With --restore: send no notifications until attune cluster accept-restore.")
     private boolean restoreHold;
 
     @Option(

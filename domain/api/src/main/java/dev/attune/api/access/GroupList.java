@@ -14,5 +14,9 @@ public record GroupList(List<Entry> groups) {
             @Nullable List<KeyGrantInfo> keys,
             List<GrantInfo> grants,
 
-            @JsonPropertyDescription("For If-Match.") @Nullable String etag) {}
+            @JsonPropertyDescription("Such as user ann, token ID NAME or trust rule NAME.") @Nullable
+            List<String> members,
+
+            @JsonPropertyDescription("For If-Match.") @Nullable
+            String etag) {}
 }

@@ -2,6 +2,7 @@ package dev.attune.api.access;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Everything that a name held. */
 public record RevokedAccess(
@@ -9,4 +10,7 @@ public record RevokedAccess(
         boolean localUser,
 
         @JsonPropertyDescription("The revoked tokens and logins.")
-        List<TokenInfo> tokens) {}
+        List<TokenInfo> tokens,
+
+        @JsonPropertyDescription("The valid tokens that the person created or kept. Keep or revoke each.") @Nullable
+        List<TokenInfo> undecided) {}

@@ -9,6 +9,7 @@ public enum WarningCode {
     EMPTY_CONTENT,
     FLAG_IN_USE,
     HIDES_KEYS,
+    NAME_REUSED,
     UNKNOWN_ENVIRONMENT,
 
     // A note, which is left out if this code is accepted
@@ -42,7 +43,6 @@ public enum WarningCode {
     KEY_NOT_READ,
     KEY_ORDER,
     KEY_REMOVED,
-    NAME_REUSED,
     NO_VOTE,
     NOT_CHECKED,
     OVERRIDDEN,

@@ -71,7 +71,7 @@ public final class TokenRoutes implements Routes {
                 .summary("Revokes a token and closes its streams"));
         table.add(Route.get("/api/v1/groups", Permission.ADMIN, "groupList", this::groups)
                 .returns(200, GroupList.class)
-                .summary("Every group with its grants"));
+                .summary("Lists the groups with their grants and members."));
         table.add(Preconditions.declareOn(
                         Route.put("/api/v1/groups/{group}", Permission.ADMIN, "groupPut", this::putGroup))
                 .accepts(GroupRequest.class)
@@ -82,7 +82,7 @@ public final class TokenRoutes implements Routes {
                         Route.delete("/api/v1/groups/{group}", Permission.ADMIN, "groupRemove", this::removeGroup))
                 .returns(204)
                 .headers(ApiHeader.REVISION)
-                .summary("Removes a group"));
+                .summary("Removes a group and ends its memberships."));
         table.add(Route.get("/api/v1/whoami", Permission.KNOWN, "whoami", this::whoami)
                 .returns(200, CallerInfo.class)
                 .summary("Who this token belongs to, until when it is accepted, and what it may do to files"));
@@ -113,12 +113,14 @@ public final class TokenRoutes implements Routes {
 
     private Reply groups(Request request) {
         List<Map.Entry<String, Scope>> all = tokens.groups().list(request.principal());
+        Map<String, List<String>> members = tokens.groups().listMembers(request.principal());
         List<GroupList.Entry> groups = MappedList.of(
                 all,
                 each -> new GroupList.Entry(
                         each.getKey(),
                         ScopeJson.toKeyGrantInfos(each.getValue().keys()),
                         ScopeJson.toGrantInfos(each.getValue().grants()),
+                        members.getOrDefault(each.getKey(), List.of()),
                         EditedValue.tagOf(each.getValue())));
         return Reply.json(200, new GroupList(groups));
     }

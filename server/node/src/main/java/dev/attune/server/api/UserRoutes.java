@@ -28,6 +28,7 @@ import dev.attune.services.auth.PeopleService;
 import dev.attune.services.auth.Scope;
 import dev.attune.services.auth.TokenRecord;
 import dev.attune.services.auth.UserService;
+import dev.attune.services.auth.departures.DepartureService;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,8 +38,10 @@ public final class UserRoutes implements Routes {
 
     private final UserService users;
     private final PeopleService people;
+    private final DepartureService departures;
 
-    public UserRoutes(UserService users, PeopleService people) {
+    public UserRoutes(UserService users, PeopleService people, DepartureService departures) {
+        this.departures = departures;
         this.people = people;
         this.users = users;
     }
@@ -61,9 +64,18 @@ public final class UserRoutes implements Routes {
                 .returns(204)
                 .headers(ApiHeader.WARNING)
                 .summary("Deletes a user and ends the user's logins."));
-        table.add(Route.delete(PATH + "/{user}/access", Permission.ADMIN, "userRevoke", this::revoke)
-                .returns(200, RevokedAccess.class)
-                .summary("Deletes the local user and revokes every login and token with this name."));
+        table.add(
+                Route.delete(PATH + "/{user}/access", Permission.ADMIN, "userRevoke", this::revoke)
+                        .query(
+                                "revokeTokens",
+                                "true to also revoke the tokens that the person created, except the caller's")
+                        .returns(200, RevokedAccess.class)
+                        .headers(ApiHeader.WARNING)
+                        .summary(
+                                "Deletes the local user, revokes every login and token with this name, and lists the tokens that it created."));
+        table.add(Route.post("/api/v1/tokens/{id}/keep", Permission.ADMIN, "tokenKeep", this::keep)
+                .returns(204)
+                .summary("Keeps a token of a removed person. The caller becomes its owner."));
         table.add(Route.put(PATH + "/{user}/password", Permission.ADMIN, "userResetPassword", this::resetPassword)
                 .accepts(PasswordResetRequest.class)
                 .returns(200, UserPassword.class)
@@ -103,18 +115,34 @@ public final class UserRoutes implements Routes {
     }
 
     private Reply delete(Request request) {
-        users.delete(request.principal(), request.path("user"));
-        int left = people.listHeld(request.principal(), request.path("user")).size();
+        String name = request.path("user");
+        users.delete(request.principal(), name);
+        int left = people.listHeld(request.principal(), name).size();
         if (left > 0)
             RequestWarnings.addNote(
                     "tokens with this name that are still valid: " + left + ". Revoke them: attune user revoke NAME");
+        else if (!departures.recordDeletion(request.principal(), name).isEmpty())
+            RequestWarnings.add(
+                    WarningCode.ACCESS_REMAINS,
+                    "Tokens that " + name + " created are still valid. Keep or revoke them: attune user revoke "
+                            + name);
         return Reply.empty(204);
     }
 
     private Reply revoke(Request request) {
-        PeopleService.Revoked revoked = people.revoke(request.principal(), request.path("user"));
+        DepartureService.Departure done =
+                departures.revoke(request.principal(), request.path("user"), request.queryFlag("revokeTokens"));
         return Reply.json(
-                200, new RevokedAccess(revoked.localUser(), MappedList.of(revoked.tokens(), TokenRoutes::toInfo)));
+                200,
+                new RevokedAccess(
+                        done.localUser(),
+                        MappedList.of(done.revoked(), TokenRoutes::toInfo),
+                        MappedList.of(done.undecided(), TokenRoutes::toInfo)));
+    }
+
+    private Reply keep(Request request) {
+        departures.keep(request.principal(), request.path("id"));
+        return Reply.empty(204);
     }
 
     private Reply resetPassword(Request request) {

@@ -36,6 +36,7 @@ import dev.attune.services.auth.TokenRateLimiter;
 import dev.attune.services.auth.TokenService;
 import dev.attune.services.auth.TrustService;
 import dev.attune.services.auth.UserService;
+import dev.attune.services.auth.departures.DepartureService;
 import dev.attune.services.base.audit.Audit;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.files.secrets.Secrets;
@@ -155,7 +156,8 @@ final class AccessWiring {
         LoginService logins = new LoginService(store, audit, clock);
         new BrowserSessionRoutes(sessions, logins, cookie, clock).mount(table);
         UserService users = new UserService(store, logins, new PasswordHasher(PasswordHasher.ITERATIONS), audit);
-        new UserRoutes(users, new PeopleService(users, tokens, clock)).mount(table);
+        PeopleService people = new PeopleService(users, tokens, clock);
+        new UserRoutes(users, people, new DepartureService(store, people, users, tokens, audit)).mount(table);
         PasswordLogins passwords = new PasswordLogins(users, logins, () -> directory, System::nanoTime);
         new LoginRoutes(logins, passwords, () -> provider).mount(table);
         LoginRecheck recheck = new LoginRecheck(

@@ -8,6 +8,7 @@ import dev.attune.server.membership.LeaderTasks;
 import dev.attune.services.auth.AccessKeys;
 import dev.attune.services.auth.RefusedTokens;
 import dev.attune.services.auth.TokenProblems;
+import dev.attune.services.auth.departures.UndecidedTokens;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.problems.CurrentReleaseScan;
 import dev.attune.services.base.problems.MissingUpgrades;
@@ -67,6 +68,7 @@ final class ProblemWiring {
         local.add("restarts", new OverdueRestarts(instances));
         shared.add("channels", new FailingChannels(store));
         shared.add("access keys", AccessKeys.createProblemSource(store));
+        shared.add("removed people", new UndecidedTokens(store));
         shared.add("bake times", new OpenHarm(store));
         shared.add("flags", FlagFinding.createProblemSource(store));
         shared.add("schedules", new HeldSchedules(store));

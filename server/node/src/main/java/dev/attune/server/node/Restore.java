@@ -67,7 +67,7 @@ public final class Restore {
     /**
      * What the operator has chosen.
      *
-     * @param hold whether notifications and schedules wait until the restore is accepted
+     * @param hold whether notifications wait until the restore is accepted
      * @param keyFile the encryption keys of the backup's cluster; null if none are given
      * @param withoutKeys whether to restore secrets that cannot be decrypted
      */

@@ -93,6 +93,7 @@ final class AuditedRoutesTest {
             Map.entry("testNotificationChannel", "notify.test"),
             Map.entry("deleteNotificationChannel", "notify.remove"),
             Map.entry("tokenCreate", "token.create"),
+            Map.entry("tokenKeep", "token.keep"),
             Map.entry("tokenRevoke", "token.revoke"),
             Map.entry("sessionOpen", "session.open"),
             Map.entry("sessionLink", "session.link"),
@@ -385,6 +386,7 @@ final class AuditedRoutesTest {
                 .get("id")
                 .asString();
         as.done("PUT", "/api/v1/tokens/" + id, "{\"role\":\"publisher\"}");
+        as.done("POST", "/api/v1/tokens/" + id + "/keep", "");
         as.done("DELETE", "/api/v1/tokens/" + id, "");
         as.done("POST", "/api/v1/users", "{\"name\":\"ann\",\"role\":\"reader\"}");
         as.done("PUT", "/api/v1/users/ann", "{\"role\":\"publisher\"}");

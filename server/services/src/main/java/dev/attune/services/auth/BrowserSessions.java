@@ -91,7 +91,7 @@ public final class BrowserSessions {
     }
 
     /** Returns the id of the caller's token, or of the token that opened the caller's session. */
-    static String tokenIdOf(Principal caller) {
+    public static String tokenIdOf(Principal caller) {
         return isSession(caller) ? tokenOf(caller.tokenId()) : caller.tokenId();
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
 /** Deletes tokens and logins some time after they have expired. The leader runs this. Blocks. */
 public final class ExpiredTokens {
     /** Until then, the token's holder is told that it has expired, and administrators still see it. */
-    static final Duration RETENTION = Duration.ofDays(30);
+    public static final Duration RETENTION = Duration.ofDays(30);
 
     private final KeyspaceClient store;
     private final Audit audit;

@@ -5,6 +5,8 @@ import dev.attune.access.Grant;
 import dev.attune.access.KeyGrant;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
+import dev.attune.api.warnings.WarningCode;
+import dev.attune.http.Accidents;
 import dev.attune.http.memory.MappedList;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -16,12 +18,15 @@ import dev.attune.services.base.keyspace.EditedValue;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.services.base.keyspace.Transactions;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +34,8 @@ import java.util.stream.Stream;
  * each of its tokens.
  */
 public final class GroupService {
+    private static final int MEMBERS_SHOWN_MAX = 20;
+
     private final KeyspaceClient reads;
     private final Audit audit;
 
@@ -44,7 +51,20 @@ public final class GroupService {
         return MappedList.of(all, each -> Map.entry(Scope.groupOf(each.key()), Scope.decode(each.value())));
     }
 
-    /** Creates a group or replaces its grants. */
+    /** Returns the users, tokens and trust rules that name each group, such as {@code user ann}. */
+    public Map<String, List<String>> listMembers(Principal caller) {
+        caller.require(Permission.ADMIN);
+        Map<String, List<String>> members = new HashMap<>();
+        StoredGrants.forEach(
+                reads,
+                audit.millis(),
+                each -> each.groups()
+                        .forEach(group -> members.computeIfAbsent(group, none -> new ArrayList<>())
+                                .add(each.holder())));
+        return members;
+    }
+
+    /** Creates a group or replaces its grants. A new group is refused if it would start with members, which earlier versions left behind. */
     public long put(Principal caller, String name, List<Grant> grants, List<KeyGrant> keys) {
         caller.require(Permission.ADMIN);
         Scope group = new Scope(grants, List.of(), keys);
@@ -52,6 +72,14 @@ public final class GroupService {
         group.checkGrants(reads, caller);
         return new Transactions(reads).run(view -> {
             EditedValue<Scope> stored = EditedValue.read(view, key, Scope::decode);
+            List<String> members =
+                    stored.find().isPresent() ? null : listMembers(caller).get(name);
+            if (members != null)
+                Accidents.refuse(
+                        WarningCode.NAME_REUSED,
+                        "The new group would already have these members: "
+                                + members.stream().limit(MEMBERS_SHOWN_MAX).collect(Collectors.joining(", "))
+                                + ". To start without members, first run: attune group remove " + name + ".");
             String after = AccessDetails.describe(group);
             String detail =
                     stored.find().map(each -> describeChange(after, each)).orElse(after);
@@ -60,13 +88,20 @@ public final class GroupService {
         });
     }
 
-    /** Removes a group. Fails with {@code NOT_FOUND}. */
+    /** Removes a group, and then its memberships. Fails with {@code NOT_FOUND} if neither exists. */
     public long remove(Principal caller, String name) {
         caller.require(Permission.ADMIN);
+        long revision = removeGrants(caller, name);
+        StoredGrants.remove(reads, audit, caller.name(), grant -> false, name::equals);
+        return revision;
+    }
+
+    private long removeGrants(Principal caller, String name) {
         return new Transactions(reads).run(view -> {
             EditedValue<Scope> stored = EditedValue.read(view, Scope.groupKey(name), Scope::decode);
-            Scope before = stored.find()
-                    .orElseThrow(() -> new AttuneException(ErrorCode.NOT_FOUND, "There is no group of this name."));
+            if (stored.find().isEmpty() && !listMembers(caller).containsKey(name))
+                throw new AttuneException(ErrorCode.NOT_FOUND, "There is no group of this name.");
+            Scope before = stored.find().orElse(Scope.NONE);
             return stored.commit(
                     Operation.Delete.of(Scope.groupKey(name)),
                     audit.record(caller.name(), "group.remove", name, describeChange(AccessDetails.NONE, before)));

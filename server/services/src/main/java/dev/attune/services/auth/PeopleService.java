@@ -1,9 +1,7 @@
 package dev.attune.services.auth;
 
 import dev.attune.access.Principal;
-import dev.attune.model.AttuneException;
 import dev.attune.model.CallerNames;
-import dev.attune.model.ErrorCode;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,9 +55,6 @@ public final class PeopleService {
     public Revoked revoke(Principal caller, String name) {
         List<TokenRecord> held = listHeld(caller, name);
         boolean local = users.exists(name);
-        if (held.isEmpty() && !local)
-            throw new AttuneException(
-                    ErrorCode.NOT_FOUND, "No user, login or token has this name. List them: attune user list");
         if (held.stream().anyMatch(TokenRecord::isAdministratorToken)
                 && listValid(caller).filter(TokenRecord::isAdministratorToken).allMatch(held::contains))
             throw TokenService.lastAdministrator();
@@ -68,7 +63,8 @@ public final class PeopleService {
         return new Revoked(local, held);
     }
 
-    private Stream<TokenRecord> listValid(Principal caller) {
+    /** Returns all valid tokens and logins. */
+    public Stream<TokenRecord> listValid(Principal caller) {
         return tokens.list(caller).stream().filter(each -> !each.isExpired(clock.millis()));
     }
 }

@@ -96,7 +96,7 @@ final class TokenDelegation {
         return isNamedAfter(token, grant) ? EnumSet.of(Verb.ISSUE_TOKEN, Verb.READ) : EnumSet.of(Verb.ISSUE_TOKEN);
     }
 
-    private static boolean isNamedAfter(TokenRecord token, Grant grant) {
+    static boolean isNamedAfter(TokenRecord token, Grant grant) {
         return token.name().startsWith(grant.application() + "/");
     }
 }

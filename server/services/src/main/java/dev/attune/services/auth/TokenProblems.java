@@ -166,10 +166,7 @@ public final class TokenProblems implements ProblemSource {
     }
 
     private Optional<TokenRecord> readToken(TokenUse use) {
-        if (!TokenService.isId(use.tokenId())) return Optional.empty();
-        return store.range(KeyRange.prefix(TokenRecord.keyOfHash(use.tokenId())), ReadLevel.STALE).stream()
-                .findFirst()
-                .map(each -> TokenRecord.of(each.key(), each.value()));
+        return TokenRecord.find(store, use.tokenId(), ReadLevel.STALE);
     }
 
     private static String format(long epochMillis) {

@@ -2,14 +2,18 @@ package dev.attune.services.auth;
 
 import dev.attune.access.Role;
 import dev.attune.model.Bytes;
+import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import dev.attune.model.wire.MalformedException;
+import dev.attune.services.base.keyspace.KeyspaceClient;
+import dev.attune.services.base.keyspace.ReadLevel;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /**
  * The stored record of a token, under {@code \0token/<hash>}. It never contains the token itself.
@@ -36,6 +40,9 @@ public record TokenRecord(
 
     /** The name of an administrator token that a restore added. */
     public static final String RESTORE = "restore";
+
+    /** The prefix of each {@link #undecidedKey}. */
+    public static final Bytes UNDECIDED = SystemKeys.of("token-undecided/");
 
     private static final String FOLDER = "token/";
     private static final int VERSION = 5;
@@ -75,6 +82,24 @@ public record TokenRecord(
     /** Returns the key that exists once this token was revoked. It is written only for tokens that {@link #isFromFile}. */
     public Bytes revocationKey() {
         return SystemKeys.of("revoked-token/" + hash);
+    }
+
+    /** Returns the key that holds the name of whoever created or kept this token. */
+    public Bytes ownerKey() {
+        return SystemKeys.of("token-owner/" + id());
+    }
+
+    /** Returns the key that holds the name of a removed owner, until somebody keeps this token. */
+    public Bytes undecidedKey() {
+        return UNDECIDED.concat(Bytes.utf8(id()));
+    }
+
+    /** Reads the token with this id. Blocks. */
+    public static Optional<TokenRecord> find(KeyspaceClient store, String id, ReadLevel level) {
+        if (!TokenService.isId(id)) return Optional.empty();
+        return store.range(KeyRange.prefix(keyOfHash(id)), level).stream()
+                .findFirst()
+                .map(each -> of(each.key(), each.value()));
     }
 
     /** Returns whether a node registered this token from a file, which may still be in the node's settings. */

@@ -113,7 +113,7 @@ public final class TokenService implements Authorizer {
         return true;
     }
 
-    static boolean isId(String text) {
+    public static boolean isId(String text) {
         return ID.matcher(text).matches();
     }
 
@@ -223,6 +223,7 @@ public final class TokenService implements Authorizer {
         scope.checkGrants(reads, caller);
         List<Operation> writes = List.of(
                 Operation.Put.of(created.key(), created.value()),
+                Operation.Put.of(created.ownerKey(), Bytes.utf8(caller.name())),
                 audit.record(
                         caller.name(), "token.create", created.id() + " " + name, AccessDetails.describe(created)));
         reads.run(new Operation.Txn(List.of(), writes, List.of()));
@@ -325,6 +326,8 @@ public final class TokenService implements Authorizer {
         List<Operation> writes = new ArrayList<>(LoginService.end(token));
         writes.add(Operation.Delete.of(SigningKey.key(token.id())));
         writes.add(Operation.Delete.of(TokenActivityLog.key(token.id())));
+        writes.add(Operation.Delete.of(token.ownerKey()));
+        writes.add(Operation.Delete.of(token.undecidedKey()));
         return writes;
     }
 

@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
  *
  * @param groups the groups that exist
  */
-record TrustRuleExpander(TrustRule rule, Set<String> groups) {
+public record TrustRuleExpander(TrustRule rule, Set<String> groups) {
     /** Returns the permissions of the workloads that may reach the files, by their claims. A remaining placeholder stands for any name. */
-    Map<String, Scope> expand(Collection<Coordinate> files) {
+    public Map<String, Scope> expand(Collection<Coordinate> files) {
         Set<Map<String, String>> captures = new HashSet<>();
         for (Grant grant : rule.grants()) for (Coordinate file : files) captures.addAll(capture(grant, file));
         for (String template : rule.groups())

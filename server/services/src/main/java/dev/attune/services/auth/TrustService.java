@@ -167,7 +167,7 @@ public final class TrustService {
         return RULES + rule;
     }
 
-    private static Bytes ruleKey(String name) {
+    public static Bytes ruleKey(String name) {
         return SystemKeys.of(RULES + name);
     }
 

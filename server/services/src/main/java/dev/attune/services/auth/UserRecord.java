@@ -22,7 +22,7 @@ public record UserRecord(
         return KeyRange.prefix(SystemKeys.of(FOLDER));
     }
 
-    static Bytes key(String name) {
+    public static Bytes key(String name) {
         return SystemKeys.of(FOLDER + CallerNames.fold(name));
     }
 

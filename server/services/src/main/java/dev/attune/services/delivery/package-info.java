@@ -10,7 +10,7 @@
  *
  * <p>{@code WriteTurn} finds what a write is behind, and waits for it. In a protected environment, {@code WriteQueue} stores the order of arrival.
  *
- * <p>May use {@code base}, {@code files}, {@code instances}, {@code notify} and {@code write}.
+ * <p>May use {@code base}, {@code files}, {@code auth}, {@code instances}, {@code notify} and {@code write}.
  */
 @NullMarked
 package dev.attune.services.delivery;

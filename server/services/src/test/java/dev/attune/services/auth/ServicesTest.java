@@ -30,6 +30,7 @@ import dev.attune.rollout.plan.RolloutPlan;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.Phase;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.services.auth.departures.DepartureService;
 import dev.attune.services.base.audit.Audit;
 import dev.attune.services.base.audit.AuditLog;
 import dev.attune.services.base.audit.AuditTrail;
@@ -151,6 +152,7 @@ final class ServicesTest {
                 LoginService.class,
                 UserService.class,
                 PeopleService.class,
+                DepartureService.class,
                 TrustService.class,
                 Notices.class,
                 RestartService.class,

@@ -2,6 +2,7 @@ package dev.attune.services.auth;
 
 import dev.attune.access.Permission;
 import dev.attune.access.Role;
+import dev.attune.services.auth.departures.DepartureService;
 import dev.attune.services.base.audit.Audit;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import java.time.Clock;
@@ -20,6 +21,12 @@ final class UserRows {
         UserService users = new UserService(reads, logins, new PasswordHasher(1), audit);
         Permission admin = Permission.ADMIN;
         PeopleService people = new PeopleService(users, tokens, Clock.systemUTC());
+        DepartureService departures = new DepartureService(reads, people, users, tokens, audit);
+        matrix.row("DepartureService.revoke/3", admin, by -> departures.revoke(by, "nobody", false));
+        matrix.row("DepartureService.recordDeletion/2", admin, by -> departures.recordDeletion(by, "nobody"));
+        matrix.row("DepartureService.keep/2", admin, ServiceMatrix.run(by -> departures.keep(by, "0")));
+        matrix.row("GroupService.listMembers/1", admin, tokens.groups()::listMembers);
+        matrix.row("PeopleService.listValid/1", admin, people::listValid);
         matrix.row("PeopleService.list/1", admin, people::list);
         matrix.row("PeopleService.listHeld/2", admin, by -> people.listHeld(by, "ann"));
         matrix.row("PeopleService.revoke/2", admin, by -> people.revoke(by, "nobody"));

@@ -200,7 +200,7 @@ final class UserServiceTest {
         held.forEach(this::assertRevoked);
         assertThat(people.list(ADMIN)).isEmpty();
         assertThat(authenticate(other).name()).isEqualTo("anna");
-        assertThatThrownBy(() -> people.revoke(ADMIN, "ann")).hasMessageContaining("No user, login or token");
+        assertThat(people.revoke(ADMIN, "ann").tokens()).isEmpty();
     }
 
     @Test

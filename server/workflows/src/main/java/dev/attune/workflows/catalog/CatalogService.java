@@ -75,7 +75,9 @@ public final class CatalogService {
         if (!application.isEmpty()) catalog.require(environment, "", NOW);
         new Transactions(store).run(view -> {
             EnvironmentNames.checkCreation(view, environment);
-            new ReusedNames(view, audit.millis()).check(environment, application);
+            ReusedNames names = new ReusedNames(view, audit.millis());
+            names.refuseDeleted(environment, application);
+            names.check(environment, application);
             Optional<KeyValue> stored = view.get(key);
             CatalogEntry old = CatalogEntry.decode(stored.orElse(null));
             Preconditions.require(catalog.exists(environment, application, NOW) ? EditedValue.tagOf(old) : null);
@@ -145,7 +147,9 @@ public final class CatalogService {
 
     private void markDeleted(Principal caller, String environment, String application) {
         List<Operation> writes = List.of(
-                Operation.Put.of(CatalogEntry.key(environment, application), Records.write(CatalogEntry.DELETED)),
+                Operation.Put.of(
+                        CatalogEntry.key(environment, application),
+                        Records.write(new CatalogEntry("", "", false, true, caller.name()))),
                 audit.record(caller.name(), kind(application) + ".delete", name(environment, application), ""));
         store.runWithoutListLimit(new Operation.Txn(List.of(), writes, List.of()));
     }

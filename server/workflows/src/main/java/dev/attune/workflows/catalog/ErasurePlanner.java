@@ -111,7 +111,7 @@ final class ErasurePlanner {
     }
 
     /** Passes the writes to the writer. Fails with {@code FAILED_PRECONDITION} for an unfinished change or rollout. */
-    ErasureSummary plan(List<String> grantHolders, List<String> referrers) {
+    ErasureSummary plan(List<String> grantHolders, List<String> removedGrants, List<String> referrers) {
         List<String> applications = ImportGraph.listApplications(view, below("file/" + name())).stream()
                 .map(Coordinate::application)
                 .toList();
@@ -135,7 +135,16 @@ final class ErasurePlanner {
         writer.delete(below("catalog/app/" + name()));
         writer.delete(CatalogEntry.key(environment, application));
         return new ErasureSummary(
-                name(), files, releases, changes, rollouts, writer.countKeys(), rules, grantHolders, referrers);
+                name(),
+                files,
+                releases,
+                changes,
+                rollouts,
+                writer.countKeys(),
+                rules,
+                grantHolders,
+                removedGrants,
+                referrers);
     }
 
     private long findLastRelease(List<String> applications) {

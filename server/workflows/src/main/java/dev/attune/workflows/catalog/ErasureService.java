@@ -8,8 +8,7 @@ import dev.attune.config.release.FileKeys;
 import dev.attune.config.resolve.References;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import dev.attune.services.auth.TokenRecord;
-import dev.attune.services.auth.holders.CoveringTokens;
+import dev.attune.services.auth.StoredGrants;
 import dev.attune.services.auth.holders.GrantHolders;
 import dev.attune.services.base.audit.Audit;
 import dev.attune.services.base.keyspace.KeyspaceClient;
@@ -52,16 +51,26 @@ public final class ErasureService {
             requireErasable(view, environment, application);
             ErasureWriter writer = new ErasureWriter(view);
             ErasurePlanner planner = new ErasurePlanner(view, writer, environment, application);
+            Predicate<Grant> own = grant -> grant.environment().equals(environment)
+                    && (application.isEmpty() || grant.application().equals(application));
             ErasureSummary summary = planner.plan(
-                    listGrantHolders(view, environment, application), listReferrers(view, environment, application));
-            if (commits)
-                writer.commit(
-                        planner.listGuarded(),
-                        audit.record(
-                                caller.name(),
-                                CatalogService.kind(application) + ".erase",
-                                summary.name(),
-                                "releases: " + summary.releases()));
+                    listGrantHolders(view, environment, application, own),
+                    StoredGrants.list(store, audit.millis(), own, group -> false).stream()
+                            .flatMap(each -> each.grants().stream()
+                                    .filter(own)
+                                    .map(grant -> each.holder() + ": " + grant.describe()))
+                            .toList(),
+                    listReferrers(view, environment, application));
+            if (!commits) return summary;
+            // The grants go first, because the name is free once the writer has finished.
+            StoredGrants.remove(store, audit, caller.name(), own, group -> false);
+            writer.commit(
+                    planner.listGuarded(),
+                    audit.record(
+                            caller.name(),
+                            CatalogService.kind(application) + ".erase",
+                            summary.name(),
+                            "releases: " + summary.releases()));
             return summary;
         });
     }
@@ -79,22 +88,17 @@ public final class ErasureService {
         if (!known) throw new AttuneException(ErrorCode.NOT_FOUND, "There is no " + kind + " " + name + ".");
     }
 
-    /** Omits roles, grants for all names, and the members of a group whose pattern covers further names. */
-    private List<String> listGrantHolders(StoreView view, String environment, String application) {
+    /** Returns the holders of the patterns that stay. Omits roles, and grants for all names. */
+    private List<String> listGrantHolders(
+            StoreView view, String environment, String application, Predicate<Grant> own) {
         Function<Grant, String> pattern = application.isEmpty() ? Grant::environment : Grant::application;
-        Predicate<Grant> names = grant -> grant.covers(environment, application, "")
-                && !pattern.apply(grant).contains("*");
         Set<String> holders = new TreeSet<>();
         GrantHolders.forEach(view, audit.millis(), (holder, grant) -> {
-            if (names.test(grant)) holders.add(holder);
-            else if (grant.covers(environment, application, "")
+            if (grant.covers(environment, application, "")
+                    && !own.test(grant)
                     && !pattern.apply(grant).equals("*"))
-                holders.add(holder + " (pattern " + pattern.apply(grant) + ")");
+                holders.add(holder + " (pattern " + grant.describeFiles() + ")");
         });
-        for (TokenRecord token : CoveringTokens.list(view, names, view.revision(), audit.millis())) {
-            holders.remove("token " + token.name());
-            holders.add("token " + token.name() + " (" + token.id() + ")");
-        }
         return List.copyOf(holders);
     }
 

@@ -214,28 +214,28 @@ metrics deployed NAME 1.0
         ok("file settings again/a/a.properties --public true");
         put("again/b/b.properties", "w=${a/a.properties#v}");
         createToken("direct", "again/a/*:read");
+        ok("token create everywhere --grant */a/*:read");
         createToken("wide", "again/*/*:read");
         ok("group put crew --grant again/a/*:read");
         ok("token create member --group crew");
         ok("group put team --grant again/a*/*:read");
         ok("token create colleague --group team");
         ok("application delete again/a --with-files");
-        assertThat(ok("application create again/a")).contains("earlier releases", "cover it: 2");
+        exits(1, "application create again/a");
+        ok("application create again/a --accept-warning name-reused");
         ok("application delete again/a");
-        assertThat(ok("put again/a/a.properties --text v=older")).contains("earlier releases", "cover it: 2");
+        ok("put again/a/a.properties --text v=older --accept-warning name-reused");
         assertThat(ok("put again/a/b.txt --text b")).doesNotContain("warning");
         ok("application delete again/a --with-files");
 
         assertThat(ok("application erase again/a --yes"))
-                .contains("token direct", "token member", "group crew", "again/b/default/b.properties")
-                .contains("group team (pattern a*)")
+                .contains("direct: again/a/*", "group crew: again/a/*", "again/b/default/b.properties")
+                .contains("group team (pattern again/a*/*)", "token everywhere (pattern */a/*)")
                 .doesNotContain("wide", "colleague");
 
         createToken("successor", "again/a/*:read");
         String beforeReuse = Instant.now().toString();
-        assertThat(ok("put again/a/a.properties --text v=new"))
-                .contains("release 3", "cover it: 2")
-                .doesNotContain("earlier releases");
+        assertThat(ok("put again/a/a.properties --text v=new")).contains("release 3", "cover it: 1");
         ok("release again --set a/a.properties:v=newer --put a/c.txt=direct --strategy atomic --wait");
         assertThat(ok("history again/a")).contains("newer").doesNotContain("older");
         assertThat(ok("history again/a/a.properties")).doesNotContain("older");
@@ -280,7 +280,9 @@ metrics deployed NAME 1.0
     void nameThatReturnsDuringItsErasure_losesNothing() {
         createLargeAndDelete("raced");
 
-        assertThatThrownBy(() -> eraseWith("raced", () -> put("raced/large/a.yaml", "a: returned\n")))
+        assertThatThrownBy(() -> eraseWith(
+                        "raced",
+                        () -> node.ok("a: returned\n", "put", "raced/large/a.yaml", "--accept-warning", "name-reused")))
                 .hasMessageContaining("is not deleted");
 
         assertThat(ok("get raced/large/a.yaml")).contains("returned");

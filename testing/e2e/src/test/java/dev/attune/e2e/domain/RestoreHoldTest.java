@@ -30,7 +30,7 @@ final class RestoreHoldTest extends SharedNodeFixture {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Test
-    void overdueSchedule_waitsForAPerson() throws Exception {
+    void everySchedule_waitsForAPerson() throws Exception {
         put("due/cart/a.yaml", "v: saved\n");
         put("due/cart/b.yaml", "v: saved\n");
         ok("change create due --set cart/b.yaml:v=future --submit --at 2100-01-01");
@@ -61,12 +61,13 @@ final class RestoreHoldTest extends SharedNodeFixture {
             await().pollInterval(Duration.ofMillis(500))
                     .atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(diagnose(cli))
-                            .contains("change release due " + id)
-                            .doesNotContain(future, "on hold"));
+                            .contains("change release due " + id, "change schedule due " + future)
+                            .doesNotContain("on hold"));
             ok(cli, "change release due " + id);
+            ok(cli, "change schedule due " + future + " --at 2100-01-01");
             await().pollInterval(Duration.ofMillis(500))
                     .atMost(TIMEOUT)
-                    .untilAsserted(() -> assertThat(diagnose(cli)).doesNotContain(id));
+                    .untilAsserted(() -> assertThat(diagnose(cli)).doesNotContain(id, future));
         }
     }
 

@@ -144,7 +144,7 @@ final class TokenDelegationTest extends SharedNodeFixture {
                 issue(node.cli(), "lee --grant bye/lee/*:read,issue-token"), "lee/x --days 9 --grant bye/lee/*:read");
         ok(issue(node.cli(), "lee --role admin"), "user create spare --role admin");
 
-        assertThat(ok("user revoke lee")).contains("created the token lee/x", "created the user spare (admin)");
+        assertThat(exits(1, "user revoke lee")).contains("lee/x", "created the user spare");
         ok(app, "get bye/lee/a.yaml");
         ok(issue(node.cli(), "successor --grant bye/lee/*:read,issue-token"), "token revoke " + findId("lee/x"));
     }

@@ -13,7 +13,10 @@ import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandGroup;
+import dev.attune.cli.output.CliJson;
 import dev.attune.cli.output.Table;
+import dev.attune.model.AttuneException;
+import dev.attune.model.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code group} commands. A group is a named set of grants. */
 public final class GroupCommands {
@@ -40,6 +44,7 @@ public final class GroupCommands {
         CommandLine group = CommandGroup.create("group", "Manage named sets of permissions for users and tokens.");
         group.addSubcommand("put", new Put());
         group.addSubcommand("list", new ListAll());
+        group.addSubcommand("members", new Members());
         group.addSubcommand("remove", new Remove());
         return group;
     }
@@ -134,7 +139,28 @@ public final class GroupCommands {
         }
     }
 
-    @Command(description = "Remove a group.")
+    @Command(description = "List the users, tokens and trust rules in a group.")
+    static final class Members extends BaseCommand {
+        @Parameters(index = "0", paramLabel = "GROUP", description = "The name of the group.")
+        String name = "";
+
+        @Override
+        public Integer call() {
+            GroupList.Entry group = context.client().get(BASE, GroupList.class).body().groups().stream()
+                    .filter(each -> each.name().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new AttuneException(
+                            ErrorCode.NOT_FOUND, "There is no group " + name + ". List them: attune group list"));
+            ObjectNode json = CliJson.object();
+            Table table = Table.of("MEMBER");
+            orEmpty(group.members()).forEach(json.putArray("members")::add);
+            orEmpty(group.members()).forEach(table::row);
+            context.answer(json, () -> context.show(table));
+            return 0;
+        }
+    }
+
+    @Command(description = "Remove a group, and end its memberships.")
     static final class Remove extends BaseCommand {
         @Parameters(index = "0", paramLabel = "GROUP", description = "The name of the group.")
         String name = "";

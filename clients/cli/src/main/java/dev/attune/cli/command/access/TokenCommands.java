@@ -44,6 +44,7 @@ public final class TokenCommands {
         token.addSubcommand("list", new ListAll());
         token.addSubcommand("update", new Update());
         token.addSubcommand("revoke", new Revoke());
+        token.addSubcommand("keep", new Keep());
         token.addSubcommand("recover", new TokenRecoverCommand());
         return token;
     }
@@ -66,7 +67,8 @@ public final class TokenCommands {
                 arity = "0..1",
                 paramLabel = "NAME",
                 description = "Who or what the token is for. Required unless you give --apollo-key.")
-        @Nullable String name;
+        @Nullable
+        String name;
 
         @Mixin
         AccessOptions options = new AccessOptions();
@@ -76,13 +78,16 @@ public final class TokenCommands {
                 paramLabel = "[ENV/]APP",
                 description =
                         "Create the access key for this application's Apollo clients in one environment (default: prod). Without --role, they may read its files and secrets.")
-        @Nullable String apolloKey;
+        @Nullable
+        String apolloKey;
 
         @Option(names = "--days", paramLabel = "N", description = "The token expires after N days (default: never).")
-        @Nullable Integer days;
+        @Nullable
+        Integer days;
 
         @Option(names = "--to", paramLabel = "FILE", description = "Write the token to this new, private file instead.")
-        @Nullable Path file;
+        @Nullable
+        Path file;
 
         @Override
         public Integer call() throws IOException {
@@ -171,6 +176,18 @@ public final class TokenCommands {
         public Integer call() {
             JsonNode done = context.client().call(ApiRequest.json("PUT", BASE.resolve(id), options.toRequest()));
             context.answer(done, () -> id + " has " + options.describe());
+            return 0;
+        }
+    }
+
+    @Command(description = "Keep a token that a removed person created. You become its owner.")
+    static final class Keep extends BaseCommand {
+        @Parameters(index = "0", paramLabel = "ID", description = "The ID that 'attune user revoke' shows.")
+        String id = "";
+
+        @Override
+        public Integer call() {
+            context.answer(context.client().call(ApiRequest.of("POST", BASE.resolve(id, "keep"))), () -> "kept " + id);
             return 0;
         }
     }

@@ -7,28 +7,20 @@ import dev.attune.api.access.PasswordChangeRequest;
 import dev.attune.api.access.PasswordResetRequest;
 import dev.attune.api.access.RevokedAccess;
 import dev.attune.api.access.TokenInfo;
-import dev.attune.api.access.TokenList;
 import dev.attune.api.access.UserInfo;
 import dev.attune.api.access.UserList;
 import dev.attune.api.access.UserPassword;
 import dev.attune.api.access.UserRequest;
-import dev.attune.api.audit.AuditPage;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
 import dev.attune.cli.command.support.BaseCommand;
 import dev.attune.cli.command.support.CommandGroup;
 import dev.attune.cli.command.support.TimeFormatter;
 import dev.attune.cli.output.Table;
-import dev.attune.model.AttuneException;
-import dev.attune.model.CallerNames;
-import dev.attune.model.ErrorCode;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -63,7 +55,8 @@ public final class UserCommands {
         boolean fromInput;
 
         /** Returns null if the server generates the password. */
-        @Nullable String readPassword() throws IOException {
+        @Nullable
+        String readPassword() throws IOException {
             return fromInput ? new PasswordPrompt(context.terminal()).readNew() : null;
         }
 
@@ -169,71 +162,26 @@ public final class UserCommands {
     }
 
     @Command(
-            description =
-                    "End all access of a person who leaves: the local user, and every login and token with this name.")
+            description = {
+                "End all access of a person who leaves: the local user, and every login and token with this name.",
+                "Then lists the other tokens that the person created, and exits with code 1 until each is kept or revoked."
+            })
     static final class Revoke extends BaseCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The person's name.")
         String name = "";
 
+        @Option(names = "--revoke-tokens", description = "Revoke those tokens too, except the one that you are using.")
+        boolean revokesTokens;
+
         @Override
         public Integer call() {
-            ApiRequest request = ApiRequest.of("DELETE", BASE.resolve(name, "access"));
-            try {
-                context.answer(context.client().call(request, RevokedAccess.class), this::describe);
-            } catch (AttuneException e) {
-                // A person whose logins have expired holds nothing, but may have created tokens.
-                if (e.code() == ErrorCode.NOT_FOUND) reportCreated();
-                throw e;
-            }
-            reportCreated();
-            return 0;
-        }
-
-        /** Others may use the tokens and users that the person created, so they are not revoked. */
-        private void reportCreated() {
-            try {
-                Set<String> created = findCreations();
-                for (UserInfo each :
-                        context.client().get(BASE, UserList.class).body().users())
-                    if (created.contains("user.create " + each.name()))
-                        context.terminal()
-                                .say("warning: " + name + " created the user " + each.name() + " (" + each.role()
-                                        + "), and may know its password. To replace it: attune user reset-password "
-                                        + each.name());
-                for (TokenInfo each : context.client()
-                        .get(ApiPath.of("tokens"), TokenList.class)
-                        .body()
-                        .tokens()) {
-                    boolean valid = each.expires() == null
-                            || Instant.parse(each.expires()).isAfter(Instant.now());
-                    if (valid
-                            && (created.contains("token.create " + each.id())
-                                    || CallerNames.isSame(orEmpty(each.issuer()), name)))
-                        context.terminal()
-                                .say("warning: " + name + " created the token " + each.name() + " (" + each.role()
-                                        + "), which is still valid. To revoke it: attune token revoke " + each.id());
-                }
-            } catch (AttuneException e) {
-                context.terminal()
-                        .say("warning: the tokens that " + name + " created cannot be listed: " + e.getMessage());
-            }
-        }
-
-        /** Returns each action of the person that created something, followed by its id or name. */
-        private Set<String> findCreations() {
-            Set<String> ids = new HashSet<>();
-            ApiPath path = ApiPath.of("audit").query("who", name).query("limit", 500);
-            Long before = 0L;
-            while (before != null) {
-                AuditPage page = context.client()
-                        .get(path.query("before", before), AuditPage.class)
-                        .body();
-                for (AuditPage.Entry each : page.records())
-                    if (each.action().endsWith(".create") && CallerNames.isSame(each.who(), name))
-                        ids.add(each.action() + " " + each.target().split(" ", -1)[0]);
-                before = page.before();
-            }
-            return ids;
+            ApiPath path = BASE.resolve(name, "access");
+            var response = context.client()
+                    .call(
+                            ApiRequest.of("DELETE", revokesTokens ? path.query("revokeTokens", "true") : path),
+                            RevokedAccess.class);
+            context.answer(response, this::describe);
+            return orEmpty(response.body().undecided()).isEmpty() ? 0 : 1;
         }
 
         private String describe(RevokedAccess revoked) {
@@ -241,10 +189,22 @@ public final class UserCommands {
             if (revoked.localUser()) lines.add("deleted user " + name);
             for (TokenInfo each : revoked.tokens())
                 lines.add("revoked " + (each.login() == null ? "token" : each.login() + " login") + " " + each.id()
-                        + " (" + each.role() + ")");
+                        + " " + each.name() + " (" + each.role() + ")");
             if (revoked.tokens().stream()
                     .anyMatch(each -> each.login() != null && !each.login().equals("local")))
                 lines.add(name + " can log in again until the directory or provider refuses it.");
+            if (lines.isEmpty()) lines.add(name + " has no user, login or token.");
+            Table undecided = Table.of("ID", "NAME", "ROLE", "GROUPS AND GRANTS");
+            for (TokenInfo each : orEmpty(revoked.undecided()))
+                undecided.row(
+                        each.id(),
+                        each.name(),
+                        each.role(),
+                        GroupCommands.describe(orEmpty(each.groups()), orEmpty(each.grants()), orEmpty(each.keys())));
+            if (!orEmpty(revoked.undecided()).isEmpty())
+                lines.add(
+                        "These tokens are still valid, and " + name + " may have them:\n" + context.show(undecided)
+                                + "For each, run attune token keep ID or attune token revoke ID. To revoke them all, add --revoke-tokens.");
             return String.join("\n", lines);
         }
     }

@@ -226,10 +226,12 @@ public final class ClusterCommands {
             })
     static final class Compact extends BaseCommand {
         @Option(names = "--keep-minutes", paramLabel = "N", description = "Retain key history for N minutes.")
-        @Nullable Long keepMinutes;
+        @Nullable
+        Long keepMinutes;
 
         @Option(names = "--keep-revisions", paramLabel = "N", description = "Retain at most N revisions.")
-        @Nullable Long keepRevisions;
+        @Nullable
+        Long keepRevisions;
 
         @Override
         public Integer call() {
@@ -256,7 +258,8 @@ public final class ClusterCommands {
                 names = "--data-dir",
                 paramLabel = "DIR",
                 description = "Read a stopped node's data directory instead. Needs space for its copy next to FILE.")
-        @Nullable Path dataDirectory;
+        @Nullable
+        Path dataDirectory;
 
         @Override
         public Integer call() throws IOException {
@@ -363,17 +366,15 @@ public final class ClusterCommands {
                 description = "raft or paxos (default: raft).")
         String consensus = "raft";
 
-        @Option(
-                names = "--restore-hold",
-                description =
-                        "Send no notifications and release no scheduled changes until attune cluster accept-restore.")
+        @Option(names = "--restore-hold", description = "Send no notifications until attune cluster accept-restore.")
         boolean hold;
 
         @Option(
                 names = "--restore-keys",
                 paramLabel = "FILE",
                 description = "The old cluster's secret-keys file. Required for a backup with secrets.")
-        @Nullable Path keyFile;
+        @Nullable
+        Path keyFile;
 
         @Option(names = "--restore-without-keys", description = "Restore even secrets that cannot be decrypted.")
         boolean withoutKeys;

@@ -67,7 +67,7 @@ public final class CatalogCommands {
                 group,
                 "erase",
                 new EraseCommand(isApplication),
-                "Permanently remove the history, secrets and rules of a deleted " + kind + ".");
+                "Permanently remove the history, secrets, rules and grants of a deleted " + kind + ".");
         return group;
     }
 
@@ -129,10 +129,12 @@ public final class CatalogCommands {
                 names = "--description",
                 paramLabel = "TEXT",
                 description = "The purpose of the environment or application.")
-        @Nullable String description;
+        @Nullable
+        String description;
 
         @Option(names = "--owner", paramLabel = "NAME", description = "The responsible person or team.")
-        @Nullable String owner;
+        @Nullable
+        String owner;
 
         @Option(
                 names = "--strict",
@@ -140,7 +142,8 @@ public final class CatalogCommands {
                 fallbackValue = "true",
                 paramLabel = "true|false",
                 description = "Whether applications must be created explicitly.")
-        @Nullable Boolean strict;
+        @Nullable
+        Boolean strict;
 
         Put(boolean isApplication, boolean creates) {
             super(isApplication);
@@ -235,7 +238,8 @@ public final class CatalogCommands {
         private static final ApiPath PATH = ApiPath.of("catalog", "settings");
 
         @Parameters(arity = "0..1", paramLabel = "true|false", description = "The new value.")
-        @Nullable Boolean strict;
+        @Nullable
+        Boolean strict;
 
         @Override
         public Integer call() {

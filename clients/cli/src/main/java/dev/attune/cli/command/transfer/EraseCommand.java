@@ -1,5 +1,6 @@
 package dev.attune.cli.command.transfer;
 
+import dev.attune.api.ApiValues;
 import dev.attune.api.catalog.ErasureSummary;
 import dev.attune.cli.api.ApiPath;
 import dev.attune.cli.api.ApiRequest;
@@ -55,6 +56,7 @@ final class EraseCommand extends CatalogCommands.NamedCommand {
 
     private static String describeEffects(ErasureSummary summary) {
         return list("It is removed from these rules of the environment:", summary.rules())
+                + list("These grants are removed:", ApiValues.orEmpty(summary.removedGrants()))
                 + list(
                         "These still cover the name, so a process that still runs with one gets the files of a successor:",
                         summary.grantHolders())

@@ -12,8 +12,8 @@ import java.util.Optional;
  * Limits what a restored cluster does automatically. A backup does not know which of its scheduled changes were cancelled later.
  *
  * @param revision the last revision of the backup
- * @param untilAccepted whether notifications and all schedules of the backup wait for {@link RestoreService#accept}
- * @param resumedMillis when the scheduler first ran, in epoch milliseconds; 0 before that. Members restore separately, so they store no time
+ * @param untilAccepted whether notifications wait for {@link RestoreService#accept}
+ * @param resumedMillis 0, so that every schedule of the backup is held. Earlier versions stored a time, and held only the schedules up to it
  */
 public record RestoreHold(long revision, boolean untilAccepted, long resumedMillis) {
     public static final Bytes KEY = SystemKeys.of("cluster/restore-hold");

@@ -91,7 +91,8 @@ public final class ChangeJson {
                     null,
                     readReviewers(orEmpty(request.reviewers())),
                     Boolean.TRUE.equals(request.intended()),
-                    false);
+                    false,
+                    null);
         } catch (DateTimeException | ArithmeticException e) {
             throw new AttuneException(
                     ErrorCode.INVALID_ARGUMENT, "releaseAt: not a time (expected: as in 2026-12-24T18:00:00Z)", e);

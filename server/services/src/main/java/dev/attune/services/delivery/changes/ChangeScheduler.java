@@ -10,6 +10,7 @@ import dev.attune.services.base.concurrent.IndependentSteps;
 import dev.attune.services.delivery.changes.StoredChanges.StoredChange;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -36,7 +37,7 @@ final class ChangeScheduler {
     /** Releases the due changes. A change that cannot be released stays approved, and its note says why. */
     void releaseDue() {
         long now = clock.millis();
-        List<ScheduledRelease> planned = stored.listDue(now);
+        List<ScheduledRelease> planned = stored.listDue();
         long interval = now / WARM_UP_INTERVAL_MILLIS;
         boolean warmsUp = lastWarmUp.getAndSet(interval) != interval;
 
@@ -49,6 +50,13 @@ final class ChangeScheduler {
     /** Releases a change that has just got its last approval, and returns its state. The approval holds even if the release fails. */
     Change releaseApproved(String environment, Change approved) {
         Supplier<StoredChange> change = () -> stored.read(environment, approved.id());
+        StoredChange current = change.get();
+        Optional<String> lost =
+                current.change().equals(approved) ? stored.findLostPermission(current) : Optional.empty();
+        if (lost.isPresent()) {
+            RequestWarnings.addNote(lost.get());
+            return stored.step(current, AUTHOR, "change.missed", (flow, waiting) -> flow.missed(waiting, lost.get()));
+        }
         try {
             return releases.release(change, approved.author()).result();
         } catch (AttuneException e) {
@@ -78,6 +86,8 @@ final class ChangeScheduler {
     private void release(ScheduledRelease due) {
         try {
             StoredChange held = readIfStillDue(due);
+            Optional<String> lost = stored.findLostPermission(held);
+            if (lost.isPresent()) throw new AttuneException(ErrorCode.PERMISSION_DENIED, lost.get());
             releases.release(() -> readIfStillDue(due), held.change().author() + " (scheduled)");
             LOG.info("event=scheduled-release environment={} change={}", due.environment(), due.id());
         } catch (AttuneException e) {

@@ -1,5 +1,6 @@
 package dev.attune.services.delivery.changes;
 
+import dev.attune.access.FilePermissions;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.access.Verb;
@@ -25,6 +26,7 @@ import dev.attune.model.config.Release;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.record.RolloutRecord;
+import dev.attune.services.auth.departures.Releaser;
 import dev.attune.services.base.audit.Audit;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.Transactions;
@@ -197,15 +199,25 @@ public final class ChangeService {
                     "A webhook or the override of another rollout needs the release permission.");
         releases.prepare(environment, change, rollout);
 
-        return new ReleasePlan(rollout, plan.atMillis(), mayRelease, null, plan.reviewers(), plan.intended(), false)
+        Releaser releaser = mayRelease && plan.atMillis() > 0 ? toReleaser(author) : null;
+        return new ReleasePlan(
+                        rollout, plan.atMillis(), mayRelease, null, plan.reviewers(), plan.intended(), false, releaser)
                 .toWrite(environment, change.id());
     }
 
+    private @Nullable Releaser toReleaser(Principal caller) {
+        return Releaser.of(reads, caller, clock.millis());
+    }
+
     private static boolean isAllowed(Principal caller, Verb verb, String environment, Change change) {
+        return isAllowed(caller.rights(), verb, environment, change);
+    }
+
+    static boolean isAllowed(FilePermissions rights, Verb verb, String environment, Change change) {
         return change.edits().stream()
                 .allMatch(each -> affectsAllOverlays(verb, each)
-                        ? caller.rights().allows(verb, environment, each.application(), each.file())
-                        : caller.rights().allows(verb, change.file(environment, each)));
+                        ? rights.allows(verb, environment, each.application(), each.file())
+                        : rights.allows(verb, change.file(environment, each)));
     }
 
     /** The overlays of a file share its settings. */
@@ -438,12 +450,18 @@ public final class ChangeService {
         if (held.rules().approvals() == 0
                 || held.plan().atMillis() > 0
                 || !isAllowed(caller, Verb.RELEASE, environment, held.change())) return submit(held, caller, List.of());
-        return submit(held, caller, List.of(held.plan().asReleasedOnApproval().toWrite(environment, id)));
+        return submit(
+                held,
+                caller,
+                List.of(held.plan()
+                        .asReleasedOnApproval()
+                        .withReleaser(toReleaser(caller))
+                        .toWrite(environment, id)));
     }
 
     private Change submit(StoredChange held, Principal caller, List<Operation> additional) {
         return stored.step(
-                held,
+                withScheduler(caller, held),
                 caller.name(),
                 "change.submit",
                 (flow, change) -> scheduleIfApproved(caller, held, addSubmitter(flow.submit(change), caller)),
@@ -455,6 +473,13 @@ public final class ChangeService {
         if (change.state() != ChangeState.REVIEW || change.isWrittenBy(caller.name())) return change;
         return change.withCoauthors(Stream.concat(change.coauthors().stream(), Stream.of(caller.name()))
                 .toList());
+    }
+
+    /** A requested time whose author may not release is scheduled on the permission of whoever completes the approval. */
+    private StoredChange withScheduler(Principal caller, StoredChange held) {
+        return held.plan().atMillis() == 0 || held.plan().authorMayRelease()
+                ? held
+                : held.withPlan(held.plan().withReleaser(toReleaser(caller)));
     }
 
     private Change scheduleIfApproved(Principal caller, StoredChange held, Change next) {
@@ -479,7 +504,7 @@ public final class ChangeService {
                 .map(edit -> new Coordinate(environment, edit.application(), edit.cluster(), edit.file()).toString())
                 .toList();
         List<Operation> byFile = audit.recordTargets(caller.name(), "file.approve", files, "change " + id);
-        stored.step(held, caller.name(), "change.approve", (flow, change) -> approved, byFile);
+        stored.step(withScheduler(caller, held), caller.name(), "change.approve", (flow, change) -> approved, byFile);
         return approved.state() == ChangeState.APPROVED && held.plan().releasesOnApproval()
                 ? scheduler.releaseApproved(environment, approved)
                 : approved;
@@ -518,10 +543,14 @@ public final class ChangeService {
         ReleasePlan plan = held.plan().withScheduled(rollout == null ? null : held.requireApprovedRollout(rollout));
         releases.prepare(environment, held.change(), plan.scheduled());
         return stored.step(
-                held.withPlan(plan),
+                held.withPlan(plan.withReleaser(dueMillis > 0 ? toReleaser(caller) : null)),
                 caller.name(),
                 "change.schedule",
-                (flow, change) -> flow.schedule(change, dueMillis));
+                (flow, change) -> flow.schedule(change, dueMillis),
+                // Writing the same schedule again confirms it after a restore.
+                dueMillis > 0 && dueMillis == held.change().dueMillis()
+                        ? List.of(StoredChanges.planSchedule(environment, held.change()))
+                        : List.of());
     }
 
     private Change step(

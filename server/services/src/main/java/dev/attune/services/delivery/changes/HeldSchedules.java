@@ -5,9 +5,7 @@ import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ScheduledRelease;
 import dev.attune.config.record.Records;
-import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
-import dev.attune.model.kv.Operation;
 import dev.attune.services.base.cluster.RestoreHold;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
@@ -17,8 +15,10 @@ import dev.attune.services.base.problems.ProblemSource;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Finds the scheduled changes that fell due between a backup and its restore. Each waits until it is released, closed or scheduled again. Thread-safe; blocks. */
+/** Finds the scheduled changes that a restore holds, or whose releaser has lost the permission. Each waits until it is released, closed or scheduled again. Thread-safe; blocks. */
 public final class HeldSchedules implements ProblemSource {
     private final KeyspaceClient store;
 
@@ -26,31 +26,26 @@ public final class HeldSchedules implements ProblemSource {
         this.store = store;
     }
 
-    /** Returns the schedules that the leader may release, earliest first. Its first call after a restore stores the time. */
-    List<ScheduledRelease> listReleasable(long nowMillis) {
+    /** Returns the schedules that the leader may release, earliest first. */
+    List<ScheduledRelease> listReleasable() {
         List<KeyValue> all = store.range(ScheduledRelease.all(), ReadLevel.STALE);
         RestoreHold hold = all.isEmpty() ? null : RestoreHold.read(store).orElse(null);
-        if (hold != null && hold.resumedMillis() == 0 && !RestoreHold.isActive(store))
-            store.run(new Operation.Txn(
-                    List.of(Compare.valueIs(RestoreHold.KEY, Records.write(hold))),
-                    List.of(new RestoreHold(hold.revision(), false, nowMillis).store()),
-                    List.of()));
         return all.stream()
-                .filter(each -> hold == null || !isHeld(hold, each, nowMillis))
+                .filter(each -> !isHeld(hold, each))
                 .map(each -> ScheduledRelease.parse(each.key()))
                 .toList();
     }
 
-    private static boolean isHeld(RestoreHold hold, KeyValue schedule, long nowMillis) {
-        return schedule.modRevision() <= hold.revision()
-                && ScheduledRelease.parse(schedule.key()).atMillis()
-                        <= (hold.resumedMillis() == 0 ? nowMillis : hold.resumedMillis());
+    private static boolean isHeld(@Nullable RestoreHold hold, KeyValue schedule) {
+        return hold != null
+                && schedule.modRevision() <= hold.revision()
+                && (hold.resumedMillis() == 0
+                        || ScheduledRelease.parse(schedule.key()).atMillis() <= hold.resumedMillis());
     }
 
     @Override
     public List<OpenProblem> find(long nowMillis) {
         RestoreHold hold = RestoreHold.read(store).orElse(null);
-        if (hold == null) return List.of();
         List<OpenProblem> found = new ArrayList<>();
         if (RestoreHold.isActive(store))
             found.add(new OpenProblem(
@@ -58,19 +53,27 @@ public final class HeldSchedules implements ProblemSource {
                     Finding.problem(
                             "restore-held",
                             "",
-                            "This cluster was restored on hold, so it sends no notifications and releases no scheduled change of the backup.",
+                            "This cluster was restored on hold, so it sends no notifications.",
                             "Unless it is a temporary copy, run: attune cluster accept-restore")));
         for (KeyValue each : store.range(ScheduledRelease.all(), ReadLevel.STALE)) {
-            if (!isHeld(hold, each, nowMillis)) continue;
             ScheduledRelease due = ScheduledRelease.parse(each.key());
-            store.one(Change.key(due.environment(), due.id()), ReadLevel.STALE)
-                    .ifPresent(change -> found.add(describe(due, Change.decode(change.value()))));
+            KeyValue stored = store.one(Change.key(due.environment(), due.id()), ReadLevel.STALE)
+                    .orElse(null);
+            if (stored == null) continue;
+            Change change = Change.decode(stored.value());
+            Optional<String> reason = isHeld(hold, each)
+                    ? Optional.of("It is from the restored backup, and may have been cancelled since.")
+                    : store.one(ReleasePlan.key(due.environment(), due.id()), ReadLevel.STALE)
+                            .flatMap(plan -> Records.read(plan.value(), ReleasePlan.class)
+                                    .findLostPermission(store, due.environment(), change, nowMillis));
+            reason.ifPresent(why -> found.add(describe(due, change, why, nowMillis)));
         }
         return found;
     }
 
-    private static OpenProblem describe(ScheduledRelease due, Change change) {
+    private static OpenProblem describe(ScheduledRelease due, Change change, String reason, long nowMillis) {
         String address = due.environment() + " " + due.id();
+        Instant time = Instant.ofEpochMilli(due.atMillis());
         return new OpenProblem(
                 new ProblemScope(
                         due.environment(),
@@ -82,9 +85,12 @@ public final class HeldSchedules implements ProblemSource {
                 Finding.problem(
                         "schedule-held",
                         due.environment() + "/" + due.id(),
-                        "Change " + due.id() + " of " + due.environment() + " fell due at "
-                                + Instant.ofEpochMilli(due.atMillis())
-                                + ", after the restored backup, and may have been cancelled.",
-                        "Run attune change release " + address + ", or attune change close " + address + "."));
+                        "Change " + due.id() + " of " + due.environment() + " is not released at " + time + ". "
+                                + reason,
+                        due.atMillis() > nowMillis
+                                ? "Run attune change schedule " + address + " --at " + time
+                                        + ", or attune change close " + address + "."
+                                : "Run attune change release " + address + ", or attune change close " + address
+                                        + "."));
     }
 }

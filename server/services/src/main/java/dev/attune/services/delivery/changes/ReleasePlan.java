@@ -3,20 +3,25 @@ package dev.attune.services.delivery.changes;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.attune.access.Verb;
 import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeFlow;
 import dev.attune.config.change.ChangeState;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
+import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Digests;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
+import dev.attune.services.auth.departures.Releaser;
+import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.delivery.rollouts.RolloutRequest;
 import dev.attune.services.delivery.rollouts.RolloutRequestReader;
 import dev.attune.services.files.FileRequests;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param reviewers the users whose review the author requested; null for none
  * @param intended whether the effect is intended
  * @param releasesOnApproval whether the last approval releases the change
+ * @param releaser on whose permission the schedule or the last approval releases the change; null if that is not known
  */
 record ReleasePlan(
         @Nullable StartRolloutRequest rollout,
@@ -39,8 +45,9 @@ record ReleasePlan(
         @Nullable StartRolloutRequest scheduled,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> reviewers,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean intended,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean releasesOnApproval) {
-    static final ReleasePlan NONE = new ReleasePlan(null, 0, false, null, null, false, false);
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean releasesOnApproval,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Releaser releaser) {
+    static final ReleasePlan NONE = new ReleasePlan(null, 0, false, null, null, false, false, null);
 
     /** Leaves the strategy to the rollout policy. */
     static final StartRolloutRequest DEFAULT_ROLLOUT =
@@ -63,7 +70,7 @@ record ReleasePlan(
     }
 
     boolean isEmpty() {
-        return !isRequested() && scheduled == null && reviewers == null && !releasesOnApproval;
+        return !isRequested() && scheduled == null && reviewers == null && !releasesOnApproval && releaser == null;
     }
 
     private boolean isRequested() {
@@ -79,19 +86,40 @@ record ReleasePlan(
 
     /** Returns the plan with the rollout of a new schedule; null restores the requested rollout. */
     ReleasePlan withScheduled(@Nullable StartRolloutRequest given) {
-        return new ReleasePlan(rollout, atMillis, authorMayRelease, given, reviewers, intended, releasesOnApproval);
+        return new ReleasePlan(
+                rollout, atMillis, authorMayRelease, given, reviewers, intended, releasesOnApproval, releaser);
     }
 
     ReleasePlan asIntended() {
-        return new ReleasePlan(rollout, atMillis, authorMayRelease, scheduled, reviewers, true, releasesOnApproval);
+        return new ReleasePlan(
+                rollout, atMillis, authorMayRelease, scheduled, reviewers, true, releasesOnApproval, releaser);
     }
 
     ReleasePlan asReleasedOnApproval() {
-        return new ReleasePlan(rollout, atMillis, authorMayRelease, scheduled, reviewers, intended, true);
+        return new ReleasePlan(rollout, atMillis, authorMayRelease, scheduled, reviewers, intended, true, releaser);
+    }
+
+    ReleasePlan withReleaser(@Nullable Releaser next) {
+        return new ReleasePlan(
+                rollout, atMillis, authorMayRelease, scheduled, reviewers, intended, releasesOnApproval, next);
+    }
+
+    /** Returns why the change must wait for somebody else to release it, if its releaser has lost that permission. Blocks. */
+    Optional<String> findLostPermission(KeyspaceClient store, String environment, Change change, long nowMillis) {
+        if (releaser == null) return Optional.empty();
+        List<Coordinate> files = change.edits().stream()
+                .map(each -> change.file(environment, each))
+                .toList();
+        return ChangeService.isAllowed(
+                        releaser.readPermissions(store, files, nowMillis), Verb.RELEASE, environment, change)
+                ? Optional.empty()
+                : Optional.of(
+                        releaser.name() + " may no longer release this change, so it waits for somebody who may.");
     }
 
     /** Returns the rollout that the change would get without further instructions, or null for a plain release. */
-    @Nullable StartRolloutRequest findRollout(Change change) {
+    @Nullable
+    StartRolloutRequest findRollout(Change change) {
         return change.dueMillis() > 0 && scheduled != null ? scheduled : rollout;
     }
 

@@ -154,9 +154,18 @@ final class StoredChanges {
             if (change.dueMillis() > 0 || next.dueMillis() > 0) writes.add(nextPlan.toWrite(environment, next.id()));
             if (change.dueMillis() == next.dueMillis()) return writes;
             if (change.dueMillis() > 0) writes.add(Operation.Delete.of(dueKey(environment, change)));
-            if (next.dueMillis() > 0) writes.add(Operation.Put.of(dueKey(environment, next), Bytes.utf8(next.id())));
+            if (next.dueMillis() > 0) writes.add(planSchedule(environment, next));
             return writes;
         }
+    }
+
+    static Operation planSchedule(String environment, Change change) {
+        return Operation.Put.of(dueKey(environment, change), Bytes.utf8(change.id()));
+    }
+
+    /** See {@link ReleasePlan#findLostPermission}. */
+    Optional<String> findLostPermission(StoredChange held) {
+        return held.plan.findLostPermission(reads, held.environment, held.change, audit.millis());
     }
 
     private static Bytes dueKey(String environment, Change change) {
@@ -248,8 +257,8 @@ final class StoredChanges {
     }
 
     /** Returns the scheduled releases that no restore holds, earliest first. */
-    List<ScheduledRelease> listDue(long nowMillis) {
-        return new HeldSchedules(reads).listReleasable(nowMillis);
+    List<ScheduledRelease> listDue() {
+        return new HeldSchedules(reads).listReleasable();
     }
 
     /** Commits a state transition. Fails with {@code CONFLICT} if the change was modified concurrently. */

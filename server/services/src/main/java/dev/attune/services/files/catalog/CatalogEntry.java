@@ -1,5 +1,6 @@
 package dev.attune.services.files.catalog;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyValue;
@@ -11,10 +12,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param strict whether the names one level below must be created before their first release
  * @param deleted whether the name is hidden for as long as it has no current files
+ * @param deletedBy the caller who deleted it, if that is known
  */
-public record CatalogEntry(String description, String owner, boolean strict, boolean deleted) {
+public record CatalogEntry(
+        String description,
+        String owner,
+        boolean strict,
+        boolean deleted,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String deletedBy) {
     public static final CatalogEntry NONE = new CatalogEntry("", "", false, false);
-    public static final CatalogEntry DELETED = new CatalogEntry("", "", false, true);
 
     /** The key of the entry above all environments. */
     public static final Bytes ROOT = SystemKeys.of("catalog/root");
@@ -25,6 +31,10 @@ public record CatalogEntry(String description, String owner, boolean strict, boo
         if (description.length() > LENGTH_MAX || owner.length() > LENGTH_MAX)
             throw new IllegalArgumentException(
                     "description, owner: too long (expected: <= " + LENGTH_MAX + " characters)");
+    }
+
+    public CatalogEntry(String description, String owner, boolean strict, boolean deleted) {
+        this(description, owner, strict, deleted, null);
     }
 
     /** @param application empty for the environment itself */

@@ -10,7 +10,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import dev.attune.services.auth.holders.StoredGrants;
+import dev.attune.services.auth.StoredGrants;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.services.base.problems.ProblemScope;
@@ -88,7 +88,7 @@ final class FolderGrantStep implements MigrationStep {
                         what,
                         "To grant both the folder and the overlay, run: " + holder.command()),
                 holder.unchanged(),
-                holder.replace().apply(kept));
+                holder.replace().apply(kept, holder.groups()));
     }
 
     private static boolean mayNameOverlay(Grant grant) {

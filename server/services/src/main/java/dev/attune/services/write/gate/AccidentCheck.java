@@ -16,6 +16,7 @@ import dev.attune.services.files.catalog.EnvironmentNames;
 import dev.attune.services.files.imports.ReferenceBinder;
 import dev.attune.services.write.edits.Batch;
 import dev.attune.services.write.edits.FileEdit;
+import dev.attune.services.write.edits.ReusedNames;
 import dev.attune.services.write.plan.InheritedLists;
 import dev.attune.services.write.plan.NextContent;
 import dev.attune.services.write.plan.Plan;
@@ -70,7 +71,13 @@ public final class AccidentCheck {
         }
         if (content == null || goesBack(resolved, batch)) return;
         FlagRemovalCheck.run(snapshot, content, batch.metadata().timeMillis());
-        if (snapshot.current() == 0) roles.run(snapshot.view(), edit.file());
+        if (snapshot.current() == 0) {
+            roles.run(snapshot.view(), edit.file());
+            ReusedNames names =
+                    new ReusedNames(snapshot.view(), batch.metadata().timeMillis());
+            names.refuseDeleted(edit.file().environment(), "");
+            names.refuseDeleted(edit.file().environment(), edit.file().application());
+        }
         if (edit instanceof FileEdit.EditKeys) return;
         if (snapshot.current() > 0) {
             checkEmptiness(snapshot, content);

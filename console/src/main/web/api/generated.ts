@@ -2525,6 +2525,8 @@ export interface components {
             localUser: boolean;
             /** @description The revoked tokens and logins. */
             tokens: components["schemas"]["TokenInfo"][];
+            /** @description The valid tokens that the person created or kept. Keep or revoke each. */
+            undecided?: components["schemas"]["TokenInfo"][];
         };
         RollbackPlan: {
             to: string;

@@ -13,6 +13,11 @@ export function useProblems(): Live<ProblemList> {
   return useContext(Context)!;
 }
 
+/** Returns the subjects of the problems with this code. */
+export function useProblemSubjects(code: string): string[] {
+  return useProblems().value?.problems.flatMap((each) => (each.code === code ? each.subject : [])) ?? [];
+}
+
 export function useProblemReading(): Live<ProblemList> {
   return useLive<ProblemList>(api`problems`);
 }

@@ -16,7 +16,9 @@ const NOTICES_MAX = 3;
 
 /** Returns the page on which a problem can be examined or solved. */
 function findPage({ code, subject, environment, applications = [] }: ProblemListEntry): string | undefined {
+  if (code === "token-undecided") return `${at.access}?tab=tokens`;
   if (!environment) return undefined;
+  if (code === "schedule-held") return at.change(environment, subject.split("/")[1]!);
   if (code.startsWith("rollout-")) return at.rollout(environment, Number(subject.split("/")[1]));
   if (code === "channel-failing") return at.section(environment, "notifications");
   if (code === "worse-after-write" && applications[0]) return at.story(environment, applications[0]);

@@ -428,7 +428,11 @@ export const en = {
   grantsLabel: "Permissions on environment / application / file or overlay/file (* matches any text)",
   addGrant: "Add grant",
   expired: "Expired",
-  removeGroupEffect: "Its tokens and users lose these permissions immediately.",
+  removeGroupEffect: (members: string) =>
+    `All memberships end immediately (${members}), and a new group with this name starts empty.`,
+  groupMembers: "Members",
+  noMembers: "No members",
+  memberKinds: { user: "User", token: "Token", trust: "Trust rule" },
   users: "Users",
   createUser: "Create user",
   noUsers: "No local users yet. People from LDAP or OpenID Connect appear here while they are signed in.",
@@ -572,6 +576,7 @@ export const en = {
   withdraw: "Withdraw",
   withdrawEffect: "The request loses its approvals and opens in the editor.",
   rejectEffect: "This closes the request without a release. The author sees your reason.",
+  confirmSchedule: "Confirm schedule",
   cancelSchedule: "Cancel schedule",
   cancelScheduleEffect: "The change stays approved, and waits until somebody releases it.",
   changeHasSettings:
@@ -1070,11 +1075,11 @@ export const en = {
     "Texts, log levels and kill switches, as in logging.level, orders=*.enabled. A name before = limits a pattern to that application.",
   noDiffOfInvalid: "The changes appear once the content is valid, because it may have a secret.",
   removedNamed: (name: string) => `Removed ${name}`,
-  createdNothing: (name: string) => `The audit log has no remaining token or user that ${name} created.`,
-  createdToken: (name: string, token: string, role: string) =>
-    `${name} created the token ${token} (${role}), which is still valid.`,
-  createdUser: (name: string, user: string, role: string) =>
-    `${name} created the user ${user} (${role}), and may know its password.`,
+  createdNothing: (name: string) => `No token that ${name} created needs a decision.`,
+  createdTokens: (name: string) =>
+    `These tokens that ${name} created are still valid. Keep those that services need, and revoke the others.`,
+  keepToken: "Keep",
+  revokeAll: "Revoke all",
   secretsChangedToo: "These secrets changed together with other keys. An earlier one may have been revoked.",
   secretChoices: { keep: "Keep the current secrets", restore: "Restore the earlier secrets" },
   decideOnSecrets: "Choose whether to keep or restore the secrets.",

@@ -50,6 +50,7 @@ export const findingTitles = {
   "task-failing": "Task is failing",
   "token-expires": "Token expires",
   "token-in-use-expires": "Token in use expires",
+  "token-undecided": "Token of a removed person",
   "member-outdated": "Node too old",
   "upgrade-note": "Note on the upgrade",
   "upgrade-header-missing": "Proxy blocks WebSockets",

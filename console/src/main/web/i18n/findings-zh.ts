@@ -50,6 +50,7 @@ export const findingTitles = {
   "task-failing": "后台任务失败",
   "token-expires": "令牌即将过期",
   "token-in-use-expires": "使用中的令牌即将过期",
+  "token-undecided": "已移除人员创建的令牌",
   "member-outdated": "节点版本过旧",
   "upgrade-note": "升级提示",
   "upgrade-header-missing": "代理阻止了 WebSocket",

@@ -11,11 +11,21 @@ import { FormValues } from "../../ui/form";
 import { Shown } from "../../ui/shown";
 import { Table } from "../../ui/table";
 import { showToast } from "../../ui/toast";
-import { t } from "../../i18n/words";
+import { t, translate } from "../../i18n/words";
 import { BLANK_GRANT, GrantFields, GrantList, type Permissions } from "./grants";
 
 interface Group extends Permissions {
   name: string;
+  /** Such as `user NAME`, `token ID NAME` or `trust rule NAME`. */
+  members?: string[];
+}
+
+function describeMembers(members: string[] = []): string {
+  const name = (_: string, kind: string) => translate(t.memberKinds, kind);
+  return (
+    members.map((each) => each.replace(/^(user|token|trust)(?: rule| [0-9a-f]{16})?(?= )/, name)).join(", ") ||
+    t.noMembers
+  );
 }
 
 export function useGroups(): Live<{ groups: Group[] }> {
@@ -23,10 +33,10 @@ export function useGroups(): Live<{ groups: Group[] }> {
 }
 
 export function Groups() {
-  const remove = ({ name }: Group) =>
+  const remove = ({ name, members }: Group) =>
     confirmAction({
       action: t.removeNamed(name),
-      effect: t.removeGroupEffect,
+      effect: t.removeGroupEffect(describeMembers(members)),
       run: () => mutate("DELETE", api`groups/${name}`),
     });
   return (
@@ -43,6 +53,7 @@ export function Groups() {
             columns={[
               { title: t.name, cell: ({ name }) => <strong>{name}</strong> },
               { title: t.permissions, cell: (group) => <GrantList {...group} /> },
+              { title: t.groupMembers, cell: ({ members }) => describeMembers(members) },
               {
                 kind: "actions",
                 cell: (group) => (

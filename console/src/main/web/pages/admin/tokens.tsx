@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { api } from "../../api/http";
 import { mutate, useLive } from "../../api/live";
+import { useProblemSubjects } from "../../api/problems";
 import { checkPermission, currentUser, type Grant } from "../../api/rights";
 import type { Token } from "../../api/types";
 import { Button } from "../../ui/button";
@@ -40,9 +41,15 @@ export function revokeToken({ id }: Token): Promise<unknown> {
   return mutate("DELETE", api`tokens/${id}`);
 }
 
+/** Makes the user the owner of a token that a removed person created. */
+export function keepToken({ id }: Token): Promise<unknown> {
+  return mutate("POST", api`tokens/${id}/keep`);
+}
+
 /** All tokens, or with `delegated` those that a team manages. */
 export function Tokens({ delegated }: { delegated?: boolean }) {
   const [filter, setFilter] = useState("");
+  const undecided = useProblemSubjects("token-undecided");
   const revoke = (token: Token) =>
     confirmAction({ action: t.revoke, effect: t.revokeEffect(token.name), run: () => revokeToken(token) });
   const edit = (token: Token) => openDialog(<AccessDialog holder="token" initial={token} />);
@@ -99,6 +106,7 @@ export function Tokens({ delegated }: { delegated?: boolean }) {
                 kind: "actions",
                 cell: (token) => (
                   <>
+                    {undecided.includes(token.id) && <Button label={t.keepToken} onClick={() => keepToken(token)} />}
                     {!token.login && !delegated && <Button label={t.edit} onClick={() => edit(token)} />}
                     <Button kind="danger" label={t.revoke} onClick={() => revoke(token)} />
                   </>

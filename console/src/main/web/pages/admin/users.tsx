@@ -20,7 +20,7 @@ import {
   listAccessWords,
 } from "./access-fields";
 import { showOnce } from "./tokens";
-import { RemovedUserDialog } from "./removed-user";
+import { RemovedUserDialog, removeAccess } from "./removed-user";
 
 interface User extends Access {
   name: string;
@@ -92,10 +92,7 @@ function UserActions({ user }: { user: User }) {
     confirmAction({
       action: t.removeNamed(name),
       effect: isLocal(user) ? t.removeUserEffect : t.removeExternalUserEffect,
-      run: async () => {
-        await mutate("DELETE", api`users/${name}/access`);
-        openDialog(<RemovedUserDialog name={name} />);
-      },
+      run: async () => openDialog(<RemovedUserDialog name={name} undecided={await removeAccess(name)} />),
     });
   return (
     <>

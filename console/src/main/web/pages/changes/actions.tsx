@@ -3,6 +3,7 @@ import { filePath, locate, readVersion } from "../../api/files";
 import type { GrayRuleList } from "../../api/generated";
 import { api, invalidInput, read, type Query } from "../../api/http";
 import { mutate } from "../../api/live";
+import { useProblemSubjects } from "../../api/problems";
 import { checkApprovals } from "../../api/refusals";
 import { checkPermission, currentUser } from "../../api/rights";
 import type { Change, ChangeDetails, Coordinate } from "../../api/types";
@@ -77,6 +78,13 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
   const rollBack = () => openDialog(<UndoDialog env={env} target={{ change: id }} />);
   const cancelSchedule = () =>
     confirmAction({ action: t.cancelSchedule, effect: t.cancelScheduleEffect, run: () => step("schedule") });
+  const held =
+    useProblemSubjects("schedule-held").includes(`${env}/${id}`) && Date.parse(change.due ?? "") > Date.now();
+  const confirmSchedule = (body = change.scheduledRollout) =>
+    mutate("POST", api`envs/${env}/changes/${id}/schedule` + (body ? "/rollout" : ""), {
+      query: { at: change.due },
+      body,
+    });
   const confirmEmergency = () =>
     confirmAction({
       action: t.emergencyRelease,
@@ -121,6 +129,7 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
           onClick={() => step("approve", { digest: reviewed })}
         />
       )}
+      {held && <Button label={t.confirmSchedule} blocked={cannotRelease} onClick={() => confirmSchedule()} />}
       {change.due && <Button label={t.cancelSchedule} blocked={cannotRelease} onClick={cancelSchedule} />}
       {state === "APPROVED" && (
         <Button

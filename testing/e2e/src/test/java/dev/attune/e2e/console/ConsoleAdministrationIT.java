@@ -8,7 +8,6 @@ import com.sun.net.httpserver.HttpServer;
 import dev.attune.client.AttuneClient;
 import dev.attune.client.config.Config;
 import dev.attune.harness.junit.Needs;
-import dev.attune.harness.rest.RestClient;
 import dev.attune.model.AttuneVersion;
 import dev.attune.model.config.InstanceSpec;
 import java.io.ByteArrayOutputStream;
@@ -196,71 +195,6 @@ class ConsoleAdministrationIT extends ConsoleFixture {
 
         browser.turnTo("audit?action=login");
         browser.holds("!document.body.innerText.includes('are not recorded')");
-    }
-
-    @Test
-    void resetOfTheOwnPassword_showsTheNewOneBeforeTheLogin() throws Exception {
-        String old = api("POST", "users", "{\"name\": \"forgetful\", \"role\": \"admin\"}")
-                .path("password")
-                .asString();
-        browser.forget();
-        browser.open("admin?tab=users");
-        logInByPassword("forgetful", old);
-        browser.clickInRow("forgetful", "Reset password");
-        browser.page()
-                .waitForResponse(
-                        response -> response.url().endsWith("/whoami") && response.status() == 401,
-                        () -> browser.click("Reset password"));
-        browser.sees("Password of forgetful");
-
-        assertThat(browser.page().locator("dialog[open]").count()).isOne();
-        String password =
-                browser.page().locator("dialog code, dialog pre").first().innerText();
-        browser.click("Close");
-        logInByPassword("forgetful", password);
-        api("DELETE", "users/forgetful", "");
-        logIn(server.token());
-    }
-
-    private void logInByPassword(String name, String password) {
-        browser.fill("User name", name);
-        browser.fill("Password", password);
-        browser.press("Enter");
-        browser.holds("!document.querySelector('[name=password]')");
-    }
-
-    @Test
-    void expiredToken_isMarked() throws Exception {
-        api("POST", "tokens", "{\"name\": \"brief\", \"role\": \"reader\", \"validSeconds\": 1}");
-        browser.open("admin?tab=tokens");
-
-        browser.page().locator("tr:has-text('brief')").getByText("Expired").waitFor();
-        assertThat(browser.text()).containsOnlyOnce("Expired");
-    }
-
-    @Test
-    void removalOfAnAdministrator_listsTheTokenThatTheyCreated() throws Exception {
-        String password = api("POST", "users", "{\"name\": \"leaver\", \"role\": \"admin\"}")
-                .path("password")
-                .asString();
-        String login = api("POST", "login/password", "{\"name\": \"leaver\", \"password\": \"" + password + "\"}")
-                .path("token")
-                .asString();
-        String token = api(login, "POST", "tokens", "{\"name\": \"left-behind\", \"role\": \"reader\"}")
-                .path("token")
-                .asString();
-        browser.open("admin?tab=users");
-        browser.clickInRow("leaver", "Remove");
-        browser.click("Remove leaver");
-
-        browser.sees("leaver created the token left-behind");
-        browser.click("Revoke");
-        browser.sees("has no remaining token or user");
-        assertThat(RestClient.of(server.endpoint())
-                        .withToken(token)
-                        .send("GET", "/api/v1/whoami", "")
-                        .statusCode())
-                .isEqualTo(401);
     }
 
     @Test

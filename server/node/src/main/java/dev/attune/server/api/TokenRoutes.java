@@ -81,7 +81,7 @@ public final class TokenRoutes implements Routes {
         table.add(Preconditions.declareOn(
                         Route.delete("/api/v1/groups/{group}", Permission.ADMIN, "groupRemove", this::removeGroup))
                 .returns(204)
-                .headers(ApiHeader.REVISION)
+                .headers(ApiHeader.REVISION, ApiHeader.WARNING)
                 .summary("Removes a group and ends its memberships."));
         table.add(Route.get("/api/v1/whoami", Permission.KNOWN, "whoami", this::whoami)
                 .returns(200, CallerInfo.class)

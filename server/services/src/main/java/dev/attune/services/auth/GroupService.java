@@ -7,6 +7,7 @@ import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.http.Accidents;
+import dev.attune.http.RequestWarnings;
 import dev.attune.http.memory.MappedList;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -14,6 +15,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.base.audit.Audit;
+import dev.attune.services.base.audit.AuditTrail;
 import dev.attune.services.base.keyspace.EditedValue;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
@@ -64,7 +66,7 @@ public final class GroupService {
         return members;
     }
 
-    /** Creates a group or replaces its grants. A new group is refused if it would start with members, which earlier versions left behind. */
+    /** Creates a group or replaces its grants. A new group is refused if it would get the members of a removed one, which earlier versions left behind. */
     public long put(Principal caller, String name, List<Grant> grants, List<KeyGrant> keys) {
         caller.require(Permission.ADMIN);
         Scope group = new Scope(grants, List.of(), keys);
@@ -74,7 +76,7 @@ public final class GroupService {
             EditedValue<Scope> stored = EditedValue.read(view, key, Scope::decode);
             List<String> members =
                     stored.find().isPresent() ? null : listMembers(caller).get(name);
-            if (members != null)
+            if (members != null && mayHaveExisted(caller, name))
                 Accidents.refuse(
                         WarningCode.NAME_REUSED,
                         "The new group would already have these members: "
@@ -86,6 +88,18 @@ public final class GroupService {
             return stored.commit(
                     Operation.Put.of(key, group.encode()), audit.record(caller.name(), "group.put", name, detail));
         });
+    }
+
+    /** Returns false if the complete audit log has no removal of the group, so that its members have only named it in advance. */
+    private boolean mayHaveExisted(Principal caller, String name) {
+        AuditTrail trail = new AuditTrail(reads, audit);
+        var removals = new AuditTrail.Criteria("", "group.remove", name, List.of(), 0, Long.MAX_VALUE);
+        AuditTrail.Page page = new AuditTrail.Page(List.of(), 0, 0);
+        do {
+            page = trail.list(caller, removals, page.before(), 1);
+            if (page.links().stream().anyMatch(each -> each.record().target().equals(name))) return true;
+        } while (page.before() > 0);
+        return page.retainedSinceMillis() > 0;
     }
 
     /** Removes a group, and then its memberships. Fails with {@code NOT_FOUND} if neither exists. */
@@ -101,6 +115,10 @@ public final class GroupService {
             EditedValue<Scope> stored = EditedValue.read(view, Scope.groupKey(name), Scope::decode);
             if (stored.find().isEmpty() && !listMembers(caller).containsKey(name))
                 throw new AttuneException(ErrorCode.NOT_FOUND, "There is no group of this name.");
+            if (stored.find().isEmpty())
+                RequestWarnings.add(
+                        WarningCode.MATCHES_NOTHING,
+                        "There is no group " + name + ", so only the memberships that named it have ended.");
             Scope before = stored.find().orElse(Scope.NONE);
             return stored.commit(
                     Operation.Delete.of(Scope.groupKey(name)),

@@ -26,7 +26,7 @@ final class EndOfAccessTest extends SharedNodeFixture {
         return new InProcessCli(
                 directory,
                 node.cli().endpoints(),
-                ok(issuer, "token create " + arguments).strip());
+                ok(issuer, "token create " + arguments).lines().findFirst().orElseThrow());
     }
 
     private InProcessCli issue(String arguments) {
@@ -81,9 +81,12 @@ final class EndOfAccessTest extends SharedNodeFixture {
     @Test
     void membersThatAnEarlierVersionLeft_doNotJoinANewGroupUnasked() {
         put("stale/a/a.yaml", "a: 1\n");
-        ok("group put stale --grant stale/a/*:read");
         InProcessCli member = issue("stale-member --group stale");
-        store(Operation.Delete.of(Scope.groupKey("stale")));
+        ok("group put stale --grant stale/a/*:read");
+        ok(member, "get stale/a/a.yaml");
+        store(
+                Operation.Delete.of(Scope.groupKey("stale")),
+                new Audit(Clock.systemUTC()).record("old", "group.remove", "stale", ""));
 
         assertThat(exits(1, "group put stale --grant stale/a/*:read"))
                 .contains("stale-member", "group remove stale", "--accept-warning name-reused");

@@ -265,14 +265,12 @@ final class ProductionControlsTest extends SharedNodeFixture {
         ok(quinn, "token create laptop --role admin");
         ok(node.as("quinnton", "admin"), "token create unrelated --role reader");
 
-        String told = ok("user revoke Quinn");
-        assertThat(told)
-                .contains("revoked token", "created the token laptop (admin)")
-                .doesNotContain("unrelated");
-        assertThat(node.refused("", "user", "revoke", "quinn")).contains("created the token laptop");
+        String told = node.refused("", "user", "revoke", "Quinn");
+        assertThat(told).contains("revoked token", "laptop").doesNotContain("unrelated");
+        assertThat(node.refused("", "user", "revoke", "quinn")).contains("laptop");
 
-        ok(told.substring(told.indexOf("token revoke ")).lines().findFirst().orElseThrow());
-        assertThat(node.refused("", "user", "revoke", "quinn")).doesNotContain("laptop");
+        assertThat(ok("user revoke quinn --revoke-tokens")).contains("laptop (admin)");
+        assertThat(ok("user revoke quinn")).doesNotContain("laptop");
     }
 
     @Test

@@ -1,7 +1,10 @@
 import { deepEqual, equal } from "node:assert/strict";
+import { globSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import type { AuditRecord } from "../../main/web/api/types";
-import { findSettingField, listSettingEdits } from "../../main/web/pages/admin/audit-settings";
+import { translateAuditAction } from "../../main/web/i18n/audit-zh";
+import { ACTIONS, toActionFilter } from "../../main/web/pages/admin/audit-actions";
+import { listSettingEdits, toTextFilter } from "../../main/web/pages/admin/audit-settings";
 
 const list = (detail: string, action = "environment.settings") =>
   listSettingEdits({ action, detail } as AuditRecord).map(({ label, before, after }) => [label, before, after]);
@@ -27,8 +30,34 @@ test("other records stay as they are", () => {
   deepEqual(list("tags+=pci", "file.publish"), []);
 });
 
-test("only a whole label is searched for as its field", () => {
-  equal(findSettingField("bake time (seconds)"), "bakeSeconds");
-  equal(findSettingField("bake"), undefined);
-  equal(findSettingField(undefined), undefined);
+test("a part of a label is searched for as its fields too", () => {
+  equal(toTextFilter("prod / shop Retention"), "prod/shop Retention|keepReleases|keepDays");
+  equal(toTextFilter(""), "");
+});
+
+test("an action is found by its name or its code", () => {
+  equal(toActionFilter("read SECRET"), "read SECRET,secret.read");
+  equal(toActionFilter("file."), "file.");
+  equal(toActionFilter(""), "");
+});
+
+test("the list of actions has those of every route, and those that the server's code names", () => {
+  const find = (files: string, pattern: RegExp) =>
+    globSync(`../server/*/src/${files}`)
+      .map((file) => readFileSync(file, "utf8"))
+      .filter((source) => /audit/i.test(source))
+      .flatMap((source) => [...source.matchAll(pattern)].map((match) => match[1]!));
+  const subjects = [...new Set(ACTIONS.map((code) => code.split(".")[0]))].join("|");
+  const ofRoutes = find("test/**/AuditedRoutesTest.java", /Map\.entry\("\w+", "(.+?)"\)/g);
+  const named = find("main/**/*.java", new RegExp(`"((?:${subjects})\\.[a-z-]+)"`, "g"));
+
+  equal(ofRoutes.includes("file.publish") && named.includes("secret.read"), true);
+  deepEqual(
+    [...ofRoutes, ...named].filter((code) => !ACTIONS.includes(code)),
+    [],
+  );
+  deepEqual(
+    ACTIONS.map(translateAuditAction).filter((name) => /[a-z]/.test(name.replace("Leader", ""))),
+    [],
+  );
 });

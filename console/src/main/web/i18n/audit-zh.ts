@@ -19,14 +19,18 @@ const SUBJECTS: Record<string, string> = {
   notify: "通知",
   policy: "策略",
   release: "版本",
+  restore: "恢复",
   rollout: "发布单",
+  rules: "规则",
   secret: "密文",
   session: "会话",
   signal: "指标",
   snapshot: "备份",
   source: "来源",
   token: "令牌",
+  trust: "信任规则",
   tune: "自动调优",
+  upgrade: "升级",
   user: "用户",
 };
 
@@ -102,6 +106,12 @@ const VERBS: Record<string, string> = {
   "change-password": "修改密码",
   "reset-password": "重置密码",
   purge: "清除",
+  accept: "确认",
+  commit: "提交",
+  copy: "复制",
+  erase: "抹除",
+  keep: "保留",
+  restart: "重启",
 };
 
 /** Translates an audit action such as `file.publish`. Unknown parts stay as they are. */

@@ -1,3 +1,4 @@
+import { useEffect, useState } from "preact/hooks";
 import { fileLabel, filePath } from "../../api/files";
 import { read } from "../../api/http";
 import { ONCE, useReading } from "../../api/live";
@@ -5,7 +6,7 @@ import type { AuditRecord, Coordinate, Releases } from "../../api/types";
 import { at, setQuery } from "../../components/here";
 import { ValueChange } from "../../components/values";
 import { Card } from "../../ui/card";
-import { Field, matchesFilter } from "../../ui/fields";
+import { Field } from "../../ui/fields";
 import { Page } from "../../ui/page";
 import { usePortion } from "../../ui/portion";
 import { Shown } from "../../ui/shown";
@@ -15,6 +16,7 @@ import { Time, fully, parseLocalTime } from "../../ui/time";
 import { translateMessage } from "../../i18n/server";
 import { t, translate } from "../../i18n/words";
 import { trimSentence } from "../policies/status";
+import { ACTIONS, toActionFilter } from "./audit-actions";
 import {
   findAuditedAccess,
   foldRollouts,
@@ -25,53 +27,28 @@ import {
   type AuditedFile,
 } from "./audit-rows";
 import { useAuditSearch } from "./audit-search";
-import { findSettingField, listSettingEdits } from "./audit-settings";
-
-const ACTIONS = ["secret.read", "file.", "change.", "token.", "group.", "user.", "login"];
-
-/** The codes of the actions that the page has shown. The server knows them only by these. */
-const seenActions = new Set<string>();
-
-/** Returns the text and the codes of the actions whose names have it, or nothing if there are none. */
-function findActions(text: string): string | undefined {
-  const codes = text ? [...seenActions].filter((code) => matchesFilter(text, t.auditAction(code))) : [];
-  return codes.length > 0 ? [text, ...codes].join() : undefined;
-}
+import { listSettingEdits, toTextFilter } from "./audit-settings";
 
 export function AuditPage({ query }: { query: URLSearchParams }) {
-  const { who, action, codes, target, from = "", to = "", before } = Object.fromEntries(query);
+  const { who, action = "", target = "", from = "", to = "", before } = Object.fromEntries(query);
   const [page, left] = useAuditSearch({
     who,
-    action: codes ?? action,
-    text: findSettingField(target) ?? target,
+    action: toActionFilter(action) || undefined,
+    text: toTextFilter(target) || undefined,
     from: parseLocalTime(from),
     to: parseLocalTime(to),
     before,
   });
-  page.value?.records.forEach((record) => seenActions.add(record.action));
-  const filter = (name: string, label: string, type = "text") => (
-    <Field
-      label={label}
-      type={type}
-      suggestions={name === "action" ? ACTIONS : undefined}
-      initial={query.get(name) ?? ""}
-      onChange={({ currentTarget: { value } }) =>
-        setQuery({
-          [name]: value.trim(),
-          before: undefined,
-          ...(name === "action" && { codes: findActions(value.trim()) }),
-        })
-      }
-    />
-  );
+  const [rows, more] = usePortion(foldRollouts(page.value?.records ?? []), 30);
+  const actions = [...new Set(ACTIONS.map(t.auditAction))].sort();
   return (
     <Page title={t.audit}>
       <div class="fields">
-        {filter("who", t.author)}
-        {filter("action", t.action)}
-        {filter("target", t.target)}
-        {filter("from", t.startTime, "datetime-local")}
-        {filter("to", t.endTime, "datetime-local")}
+        <Filter query={query} name="who" label={t.author} />
+        <Filter query={query} name="action" label={t.action} suggestions={actions} />
+        <Filter query={query} name="target" label={t.target} />
+        <Filter query={query} name="from" label={t.startTime} type="datetime-local" />
+        <Filter query={query} name="to" label={t.endTime} type="datetime-local" />
       </div>
       {page.value?.retainedSince && (
         <Notice tone="warning">{t.historyRetainedSince(fully(new Date(page.value.retainedSince)))}</Notice>
@@ -79,13 +56,12 @@ export function AuditPage({ query }: { query: URLSearchParams }) {
       <Card>
         {left !== undefined && <p role="status">{t.recordsLeft(left)}</p>}
         <Shown of={page}>
-          {({ records, before: older }) => (
+          {({ before: older }) => (
             <>
               <Table
                 dense
-                rows={foldRollouts(records)}
+                rows={rows}
                 rowKey={({ number }) => number}
-                portion={30}
                 empty={target ? t.noAuditHits : t.nothingThen}
                 columns={[
                   { title: t.time, kind: "narrow soft", cell: ({ time }) => <Time at={time} /> },
@@ -110,9 +86,10 @@ export function AuditPage({ query }: { query: URLSearchParams }) {
                   },
                 ]}
               />
+              {more}
               <Pager
                 current={before}
-                next={older?.toString()}
+                next={more ? undefined : older?.toString()}
                 onChange={(next) => setQuery({ before: next }, "push")}
               />
             </>
@@ -120,6 +97,30 @@ export function AuditPage({ query }: { query: URLSearchParams }) {
         </Shown>
       </Card>
     </Page>
+  );
+}
+
+interface FilterProps {
+  query: URLSearchParams;
+  name: string;
+  label: string;
+  type?: string;
+  suggestions?: string[];
+}
+
+/** A field that sets a parameter of the address, and follows it when a link or the Back button changes it. */
+function Filter({ query, name, type = "text", ...field }: FilterProps) {
+  const applied = query.get(name) ?? "";
+  const [text, setText] = useState(applied);
+  useEffect(() => setText(applied), [applied]);
+  return (
+    <Field
+      {...field}
+      type={type}
+      value={text}
+      onInput={({ currentTarget }) => setText(currentTarget.value)}
+      onChange={({ currentTarget }) => setQuery({ [name]: currentTarget.value.trim(), before: undefined })}
+    />
   );
 }
 

@@ -11,13 +11,13 @@ import dev.attune.model.kv.SystemKeys;
  *
  * @param keys whether changes of raw keys and leases are recorded too, which roughly doubles their cost
  * @param keepRecords the number of newest records to retain; 0 for all
- * @param secretReads whether secrets that callers get in plaintext are recorded
+ * @param secretReads whether the secrets that applications read are recorded too
  */
 public record AuditSettings(boolean keys, long keepRecords, boolean secretReads) {
     /** The default retention when raw keys are recorded, because applications change them constantly. */
     public static final long KEEP_WITH_KEYS = 1_000_000;
 
-    /** The defaults: raw keys, leases and secret reads are not recorded, and all records are retained. */
+    /** The defaults: raw keys, leases and applications' reads of secrets are not recorded, and all records are retained. */
     public static final AuditSettings DEFAULT = new AuditSettings(false, 0, false);
 
     public AuditSettings {

@@ -37,7 +37,9 @@ public final class AuditRoutes implements Routes {
                 .query("who", "text in the name of who did it, whatever its case")
                 .query("action", "text in the action, as in secret.read; commas separate alternatives")
                 .query("target", "text in what it was done to, as in prod/orders; a file needs no overlay")
-                .query("text", "words that are all in its target or detail")
+                .query(
+                        "text",
+                        "words that are all in its target or detail, such as a key or a setting; a|b finds either")
                 .query("from", "only from this time on, as in 2026-12-24T18:00:00Z")
                 .query("to", "only before this time")
                 .query("before", "only records with smaller numbers; from the page before")

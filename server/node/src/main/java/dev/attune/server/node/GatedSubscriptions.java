@@ -42,8 +42,9 @@ record GatedSubscriptions(SubscriptionService delegate, Supplier<Optional<String
             Principal caller,
             InstanceSpec instance,
             boolean ownProfile,
+            boolean reveal,
             Function<EffectiveFiles, CompletableFuture<T>> encode) {
-        return delegate.effective(caller, instance, ownProfile, encode);
+        return delegate.effective(caller, instance, ownProfile, reveal, encode);
     }
 
     @Override

@@ -30,7 +30,6 @@ import dev.attune.services.delivery.votes.Voters;
 import dev.attune.services.files.read.FileRoutes;
 import dev.attune.services.files.read.FileService;
 import dev.attune.services.files.retention.ReleaseRetention;
-import dev.attune.services.files.secrets.SecretReadLog;
 import dev.attune.services.files.secrets.Secrets;
 import dev.attune.services.instances.CrashService;
 import dev.attune.services.instances.InstanceDirectory;
@@ -267,9 +266,7 @@ final class ServiceWiring {
         new EventRoutes(new Notices(core.keyspace())).mount(table);
         new SseRoutes(subscriptions, instances::follows).mount(table);
         new ParticipantRoutes(subscriptions, instances, voters).mount(table);
-        new EffectiveRoutes(
-                        subscriptions, files, new SecretReadLog(new KeyspaceClient(core.keyspace()), new Audit(clock)))
-                .mount(table);
+        new EffectiveRoutes(subscriptions, files).mount(table);
         return subscriptions;
     }
 

@@ -218,14 +218,14 @@ final class SecretHandlingTest extends SharedNodeFixture {
         assertThat(masked).contains("\"secretKeys\":[\"password\"]").doesNotContain("hunter2");
 
         ok("GET", file + "?secrets=reveal", "");
-        assertThat(reads()).containsExactly("audited/a/default/a.yaml release 1: content");
+        assertThat(reads()).containsExactly("audited/a/default/a.yaml release 1: password");
 
         node.call("PUT", "/api/v1/audit/settings", node.administrator(), "{\"secretReads\": true}");
         subscribe("audited", reader);
         ok("GET", "audited/apps/a/effective", "");
-        await().atMost(TIMEOUT).until(() -> reads().contains("audited/a/default/a.yaml release 1: password"));
+        await().atMost(TIMEOUT).until(() -> reads().size() == 2);
         subscribe("audited", node.administrator());
-        await().atMost(TIMEOUT).until(() -> reads().contains("audited/a/default/a.env release 1: content"));
+        await().atMost(TIMEOUT).until(() -> reads().contains("audited/a/default/a.env release 1: A"));
         assertThat(audit().findValuesAsString("who")).doesNotContain("reader");
     }
 

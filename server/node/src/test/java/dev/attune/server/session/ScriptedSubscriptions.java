@@ -87,6 +87,7 @@ final class ScriptedSubscriptions implements SubscriptionService {
             Principal caller,
             InstanceSpec instance,
             boolean ownProfile,
+            boolean reveal,
             Function<EffectiveFiles, CompletableFuture<T>> encode) {
         throw new UnsupportedOperationException();
     }

@@ -33,6 +33,7 @@ final class SessionFakes {
                 Principal caller,
                 InstanceSpec instance,
                 boolean ownProfile,
+                boolean reveal,
                 Function<EffectiveFiles, CompletableFuture<T>> encode) {
             throw new UnsupportedOperationException();
         }

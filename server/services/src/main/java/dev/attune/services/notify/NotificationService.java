@@ -157,7 +157,7 @@ public final class NotificationService {
                         caller.name(),
                         "notify.set",
                         environment + "/" + name,
-                        channel.type() + " " + channel.destination()));
+                        ChannelDiff.describe(stored.find().orElse(null), channel, secrets)));
         // A channel for a whole environment often precedes it.
         for (String application : channel.applications().isEmpty() ? List.of("") : channel.applications())
             UnknownName.find(keys, caller.rights(), environment, application)
@@ -176,7 +176,11 @@ public final class NotificationService {
             return stored.commit(
                     Operation.Delete.of(key),
                     new Operation.Delete(NotificationKeys.queue(environment, name), false),
-                    audit.record(caller.name(), "notify.remove", environment + "/" + name, ""));
+                    audit.record(
+                            caller.name(),
+                            "notify.remove",
+                            environment + "/" + name,
+                            ChannelDiff.describe(stored.find().get(), null, secrets)));
         });
     }
 

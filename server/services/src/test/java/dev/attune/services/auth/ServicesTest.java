@@ -482,9 +482,9 @@ final class ServicesTest {
         matrix.row("SubscriptionService.findCached/2", Set.of(Verb.READ), by -> subscriptions.findCached(by, criteria));
         matrix.row("SubscriptionService.asOf/3", Set.of(Verb.READ), by -> subscriptions.asOf(by, INSTANCE, 1));
         matrix.row(
-                "SubscriptionService.effective/4",
+                "SubscriptionService.effective/5",
                 Set.of(Verb.READ),
-                by -> subscriptions.effective(by, INSTANCE, false, CompletableFuture::completedFuture));
+                by -> subscriptions.effective(by, INSTANCE, false, false, CompletableFuture::completedFuture));
         matrix.row(
                 "SubscriptionService.findDeniedSecrets/3",
                 Set.of(Verb.READ),

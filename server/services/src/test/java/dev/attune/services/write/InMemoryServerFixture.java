@@ -22,7 +22,6 @@ import dev.attune.services.delivery.rollouts.GuardCheck;
 import dev.attune.services.delivery.rollouts.RolloutParts;
 import dev.attune.services.delivery.rollouts.execution.RolloutNode;
 import dev.attune.services.files.read.FileRoutes;
-import dev.attune.services.files.secrets.SecretReadLog;
 import dev.attune.services.instances.InstanceDirectory;
 import dev.attune.services.instances.guards.GuardProbe;
 import dev.attune.services.instances.subscribe.SharedSubscriptions;
@@ -78,8 +77,7 @@ public abstract class InMemoryServerFixture {
         new CanaryRoutes(files.canaries(), files.reader()).mount(table);
         new SettingsRoutes(new SettingsService(store, audit), files.pipeline().rules(), GuardProbe.NONE).mount(table);
         new ChangeRoutes(new ChangeService(store, files.pipeline(), rollouts.service(), audit, clock)).mount(table);
-        new EffectiveRoutes(new SharedSubscriptions(keyspace, workers), files.reader(), new SecretReadLog(store, audit))
-                .mount(table);
+        new EffectiveRoutes(new SharedSubscriptions(keyspace, workers), files.reader()).mount(table);
         rollouts.mount(table);
 
         Authorizer authorizer = token -> CompletableFuture.completedFuture(

@@ -147,7 +147,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         download("envs/audited/apps/vault/files/a.properties?secrets=reveal");
         browser.prefer("zh", "light");
         browser.open("audit?target=audited/vault");
-        browser.sees("a.properties r1 内容");
+        browser.sees("a.properties r1 password");
     }
 
     @Test
@@ -177,7 +177,7 @@ class ConsoleAdministrationIT extends ConsoleFixture {
 
         browser.open("audit?target=shown/shop");
         browser.sees("Tags: pci");
-        browser.fill("Target", "retention (days)");
+        browser.fill("Target", "shown retention");
         browser.press("Enter");
         browser.sees("Retention (days): 0 30");
 
@@ -186,6 +186,33 @@ class ConsoleAdministrationIT extends ConsoleFixture {
         browser.press("Enter");
         browser.holds("document.querySelectorAll('tbody tr').length === 1");
         browser.sees("shown / shop / a.yaml r2");
+    }
+
+    @Test
+    void auditSearch_findsAnOldAction_skipsNoRow_andShowsOnlyAppliedFilters() throws Exception {
+        server.put("busy", "vault", "a.properties", "db.word={secret}s3cret");
+        download("envs/busy/apps/vault/files/a.properties?secrets=reveal");
+        for (int i = 0; i < 101; i++) api("PUT", "envs/busy/settings", "{\"keepDays\": " + (100 + i) + "}");
+        api("PUT", "envs/busy/settings", """
+                {"freezes": [{"from": "2100-01-01T12:00:00Z", "to": "2100-01-02T12:00:00Z", "reason": "sale"}]}""");
+        browser.open("audit?target=busy");
+
+        browser.sees("sale");
+        assertThat(browser.text()).doesNotContain("\"reason\"", "Next page");
+        for (int left : List.of(70, 40, 10)) browser.click("Show more (" + left + " left)");
+        browser.click("Next page");
+        browser.sees("busy / vault / a.properties r1 db.word");
+
+        browser.open("audit?target=busy");
+        browser.fill("Action", "Read secret");
+        browser.press("Enter");
+        browser.sees("busy / vault / a.properties r1 db.word");
+
+        browser.fill("Author", "nobody");
+        browser.press("Enter");
+        browser.sees("No entries");
+        browser.turnTo("audit");
+        browser.holds("[...document.querySelectorAll('.fields input')].every(each => each.value === '')");
     }
 
     @Test

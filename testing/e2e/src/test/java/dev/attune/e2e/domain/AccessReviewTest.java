@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.api.access.AccessReview;
 import dev.attune.cli.output.CliJson;
+import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.harness.rest.RestClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -117,11 +118,13 @@ final class AccessReviewTest extends SharedNodeFixture {
         ok("application effective log/mail --reveal");
         assertThat(ok(audit)).doesNotContain("secret.read");
         ok("application effective log/cart --reveal");
-        assertThat(ok(audit)).contains("url (through log/cart/default/a.properties)");
+        assertThat(ok(audit)).contains("password (through log/cart/default/a.properties)");
         assertThat(ok("audit list --target log/cart")).contains("secret.read");
 
         ok("audit settings --secret-reads on");
-        ok("application variables log/orders --reveal");
+        String token =
+                ok("token create audited --grant log/*/*:read,read-secret").strip();
+        ok(new InProcessCli(directory, node.cli().endpoints(), token), "application variables log/orders --reveal");
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> ok(audit).contains("password (through log/orders/default/a.properties)"));

@@ -68,6 +68,13 @@ public final class AuditCommands {
         String target = "";
 
         @Option(
+                names = "--text",
+                paramLabel = "WORDS",
+                description =
+                        "Only records with all these words in the target or detail, such as a secret's key or a setting.")
+        String text = "";
+
+        @Option(
                 names = "--from",
                 paramLabel = "TIME",
                 description = "Only since this time: " + TimeArguments.EXAMPLES + ".")
@@ -83,6 +90,7 @@ public final class AuditCommands {
             filters.put("who", who);
             filters.put("action", action);
             filters.put("target", target);
+            filters.put("text", text);
             TimeArguments times = TimeArguments.of(context);
             filters.put("from", times.readFilter("--from", from));
             filters.put("to", times.readFilter("--to", to));
@@ -151,16 +159,19 @@ public final class AuditCommands {
             })
     static final class Settings extends BaseCommand {
         @Option(names = "--keys", paramLabel = "on|off", description = "Also record changes of raw keys and leases.")
-        @Nullable String keys;
+        @Nullable
+        String keys;
 
         @Option(
                 names = "--secret-reads",
                 paramLabel = "on|off",
-                description = "Also record who gets secrets in plaintext.")
-        @Nullable String secretReads;
+                description = "Also record the secrets that applications read.")
+        @Nullable
+        String secretReads;
 
         @Option(names = "--keep-records", paramLabel = "N", description = "Retain the newest N records; 0 for all.")
-        @Nullable Long keepRecords;
+        @Nullable
+        Long keepRecords;
 
         @Override
         public Integer call() {

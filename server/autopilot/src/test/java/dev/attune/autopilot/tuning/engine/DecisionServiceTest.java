@@ -15,6 +15,9 @@ import dev.attune.config.settings.FileSettings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.Operation;
+import dev.attune.services.base.audit.Audit;
+import dev.attune.services.base.audit.AuditTrail;
+import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -57,6 +60,8 @@ class DecisionServiceTest {
         assertThat(bed.read().release().number()).isEqualTo(done.effect().release());
         assertThat(bed.read().release().author()).isEqualTo("ben");
         assertThat(bed.audited("ben")).contains("tune.approve");
+        assertThat(searchAudit(TuningFixture.FILE.toString())).contains("tune.approve");
+        assertThat(searchAudit(TuningFixture.FILE + ".other")).isEmpty();
         PolicyState state = bed.state(TuningFixture.QUEUE);
         assertThat(state.asked()).isNull();
         assertThat(state.verifying()).isNotNull();
@@ -236,5 +241,14 @@ class DecisionServiceTest {
         assertThat(tried.get(0).report().changes()).isPositive();
         assertThat(tried.get(0).report().low()).isLessThan(256);
         assertThat(bed.value()).as("nothing is changed").isEqualTo("256");
+    }
+
+    private List<String> searchAudit(String target) {
+        return new AuditTrail(bed.reads, new Audit(Clock.systemUTC()))
+                        .list(TuningFixture.by("ada"), new AuditTrail.Criteria("ben", target, 0, Long.MAX_VALUE), 0, 50)
+                        .links()
+                        .stream()
+                        .map(each -> each.record().action())
+                        .toList();
     }
 }

@@ -143,7 +143,8 @@ public final class AuditTrail {
      * @param who a case-insensitive substring of the actor's name; empty for any
      * @param action case-insensitive substrings, separated by commas, of which the action must have one; empty for any
      * @param target a case-insensitive substring of the target, with or without the overlays of its files; empty for any
-     * @param words case-insensitive substrings, all of which must be in the target, the detail or the releases, as in {@code r2}
+     * @param words case-insensitive substrings, all of which must be in the target, the detail, the refused keys or the releases, as in {@code r2}.
+     *     Within a word, {@code |} separates alternatives
      * @param fromMillis the start time, inclusive, in epoch milliseconds
      * @param toMillis the end time, exclusive
      */
@@ -174,7 +175,9 @@ public final class AuditTrail {
                     && contains(each.who(), who)
                     && matchesAction(each.action())
                     && matchesTarget(each, target)
-                    && words.stream().allMatch(word -> matchesWord(each, word));
+                    && words.stream()
+                            .allMatch(word ->
+                                    Stream.of(word.split("(?<=.)\\|(?=[^|])")).anyMatch(one -> matchesWord(each, one)));
         }
 
         private boolean covers(long millis) {
@@ -193,18 +196,27 @@ public final class AuditTrail {
         }
 
         private static boolean matchesWord(AuditRecord each, String word) {
-            WriteRecord write = each.write();
-            List<WriteRecord.Edit> edits = write == null || write.files() == null ? List.of() : write.files();
             return matchesTarget(each, word)
                     || contains(each.detail(), word)
                     || contains(each.target().replace(" release ", " r"), word)
-                    || edits.stream().anyMatch(edit -> word.equals("r" + edit.after()));
+                    || listEdits(each).stream()
+                            .anyMatch(edit -> word.equals("r" + edit.after())
+                                    || (edit.keys() != null && contains(String.join(" ", edit.keys()), word)));
+        }
+
+        private static List<WriteRecord.Edit> listEdits(AuditRecord each) {
+            WriteRecord write = each.write();
+            return write == null || write.files() == null ? List.of() : write.files();
         }
 
         private static boolean matchesTarget(AuditRecord each, String target) {
-            return contains(each.target(), target)
+            String named = each.target();
+            // A tuning step that a person approves or undoes has the policy as its target.
+            if (each.action().startsWith("tune."))
+                for (WriteRecord.Edit edit : listEdits(each)) named += ", " + edit.file();
+            return contains(named, target)
                     || (!each.action().startsWith("key.")
-                            && contains(OVERLAY.matcher(each.target()).replaceAll("$1"), target));
+                            && contains(OVERLAY.matcher(named).replaceAll("$1"), target));
         }
 
         private static boolean contains(String text, String wanted) {

@@ -25,6 +25,7 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.base.audit.Audit;
+import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.services.base.memory.NodeLimits;
@@ -164,7 +165,8 @@ public final class FileService {
                 caller,
                 file,
                 view.format(),
-                view.withholds() && view.keys(file.file()).isPresent() ? view.toDelivered(file.file()) : text);
+                view.withholds() && view.keys(file.file()).isPresent() ? view.toDelivered(file.file()) : text,
+                view.release().number());
     }
 
     /**
@@ -175,12 +177,18 @@ public final class FileService {
      *     encryption key
      */
     public Optional<Map<String, String>> keys(Principal caller, Coordinate file, Format format, Bytes text) {
+        return keys(caller, file, format, text, 0);
+    }
+
+    private Optional<Map<String, String>> keys(
+            Principal caller, Coordinate file, Format format, Bytes text, long release) {
         caller.require(file, Verb.READ);
         return Documents.findKeys(file.file(), format, text, NodeLimits.parsing())
                 .map(keys -> {
                     Map<String, String> revealed = secrets.revealed(file, keys, caller.rights());
                     List<String> read = Secrets.findKeys(keys, Secrets.writtenIn(file, caller.rights()));
-                    if (!read.isEmpty()) secretReads.recordIfEnabled(caller, List.of(new SecretRead(file, 0, read)));
+                    if (!read.isEmpty())
+                        secretReads.recordInBackground(caller, List.of(new SecretRead(file, release, read)));
                     return revealed;
                 });
     }
@@ -196,8 +204,11 @@ public final class FileService {
         Bytes plaintext = key.isEmpty()
                 ? secrets.revealContent(file, view.format(), view.toDelivered(file.file()), caller.rights())
                 : Bytes.utf8(secrets.reveal(file, valueOf(file, view, key, profile), caller.rights()));
-        SecretRead read = new SecretRead(file, view.release().number(), key.isEmpty() ? List.of() : List.of(key));
-        secretReads.record(caller, read);
+        Release release = view.release();
+        SecretRead read = key.isEmpty()
+                ? SecretRead.ofText(file, release.number(), release.text(), Secrets.writtenIn(file, caller.rights()))
+                : new SecretRead(file, release.number(), List.of(key));
+        Futures.await(secretReads.record(caller, List.of(read)));
         return plaintext;
     }
 
@@ -234,7 +245,7 @@ public final class FileService {
             throw new AttuneException(ErrorCode.PERMISSION_DENIED, MaskedSecrets.describe("value"));
         try {
             String plaintext = secrets.revealIf(file, sealed, access);
-            secretReads.recordIfEnabled(caller, List.of(new SecretRead(file, 0, List.of())));
+            secretReads.recordInBackground(caller, List.of(SecretRead.ofText(file, 0, Bytes.utf8(sealed), access)));
             return plaintext;
         } catch (AttuneException e) {
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()), e);

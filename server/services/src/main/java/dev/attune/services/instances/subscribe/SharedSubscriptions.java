@@ -151,7 +151,7 @@ public final class SharedSubscriptions implements SubscriptionService {
         SharedUpdate update = message instanceof SubscriptionMessage.Directed directed
                 ? directed.update()
                 : message.findDelivered().orElse(null);
-        if (update != null) secretReads.recordIfEnabled(caller, update.secretReads());
+        if (update != null) secretReads.recordInBackground(caller, update.secretReads());
     }
 
     private Subscription start(Criteria criteria, ViewKey key, SubscriptionSink sink) {
@@ -203,7 +203,7 @@ public final class SharedSubscriptions implements SubscriptionService {
                     ConfigUpdate update = state.complete(view, state.selection(instance));
                     SecretAccess access = createAccess(caller, instance);
                     ConfigUpdate revealed = secrets.revealed(environment, application, update, access);
-                    secretReads.recordIfEnabled(caller, Secrets.findReads(environment, application, update, access));
+                    secretReads.recordInBackground(caller, Secrets.findReads(environment, application, update, access));
                     return revealed;
                 }))
                 .whenComplete((done, failure) -> held.close());
@@ -214,13 +214,22 @@ public final class SharedSubscriptions implements SubscriptionService {
             Principal caller,
             InstanceSpec instance,
             boolean ownProfile,
+            boolean reveal,
             Function<EffectiveFiles, CompletableFuture<T>> encode) {
         caller.require(List.of(Verb.READ), instance.environment(), instance.application(), "");
         Reservation held = memory.responses().reservation();
         return admit(instance, held)
                 .thenCompose(reserved ->
                         createCountedReader(instance, held, reserved).load(Set.of(), Set.of()))
-                .thenCompose(read -> build(read, () -> encode.apply(effective(read, instance, ownProfile, caller))))
+                .thenCompose(read -> build(read, () -> {
+                    List<SecretRead> revealed = new ArrayList<>();
+                    EffectiveFiles found = effective(read, instance, ownProfile, caller, revealed);
+                    if (reveal)
+                        return encode.apply(found)
+                                .thenCombine(secretReads.record(caller, revealed), (encoded, _) -> encoded);
+                    secretReads.recordInBackground(caller, revealed);
+                    return encode.apply(found);
+                }))
                 .thenCompose(encoded -> encoded)
                 .whenComplete((done, failure) -> held.close());
     }
@@ -281,7 +290,11 @@ public final class SharedSubscriptions implements SubscriptionService {
     }
 
     private EffectiveFiles effective(
-            ApplicationReader.Result read, InstanceSpec instance, boolean ownProfile, Principal caller) {
+            ApplicationReader.Result read,
+            InstanceSpec instance,
+            boolean ownProfile,
+            Principal caller,
+            List<SecretRead> revealed) {
         FilePermissions rights = caller.rights();
         SecretAccess access = createAccess(caller, instance);
         ApplicationState state = ImpactAnalyzer.state(instance.environment(), instance.application(), read, cache);
@@ -306,7 +319,6 @@ public final class SharedSubscriptions implements SubscriptionService {
                 : state.contents(new ViewKey(view.clusters(), Set.copyOf(selected)), selection);
         List<EffectiveFiles.EffectiveFile> files = new ArrayList<>();
         Map<Coordinate, String> layerNames = new HashMap<>();
-        List<SecretRead> revealed = new ArrayList<>();
         ProfileView profiles = label == null
                 ? null
                 : new ProfileView(
@@ -347,7 +359,6 @@ public final class SharedSubscriptions implements SubscriptionService {
             files.add(new EffectiveFiles.EffectiveFile(
                     content, gray, keys, merged.map(contents::listLayers).orElse(List.of())));
         }
-        secretReads.recordIfEnabled(caller, revealed);
         return new EffectiveFiles(read.revision(), files, withheld, skipped);
     }
 
@@ -399,7 +410,8 @@ public final class SharedSubscriptions implements SubscriptionService {
         }
 
         /** Decrements the reference count. At zero, stops the follower and returns null. */
-        @Nullable Shared released() {
+        @Nullable
+        Shared released() {
             if (--holders > 0) return this;
             follower.stop();
             held.close();

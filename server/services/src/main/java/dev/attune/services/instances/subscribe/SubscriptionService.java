@@ -47,12 +47,14 @@ public interface SubscriptionService {
      * Finds what an instance would get, and the layer that each key comes from.
      *
      * @param ownProfile whether to leave out the files of other profiles than the environment's, if the instance names no profiles
+     * @param reveal whether the read of secrets is audited for every caller, before this completes
      * @param encode makes the response; the files count against the memory budget until it completes
      */
     <T> CompletableFuture<T> effective(
             Principal caller,
             InstanceSpec instance,
             boolean ownProfile,
+            boolean reveal,
             Function<EffectiveFiles, CompletableFuture<T>> encode);
 
     /**

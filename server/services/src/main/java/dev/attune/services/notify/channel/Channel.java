@@ -90,6 +90,12 @@ public record Channel(
         return secrets.reveal(owner(environment), encrypted, null);
     }
 
+    /** Returns whether two stored URLs or keys have the same plaintext. One that this node cannot decrypt equals only itself. */
+    public boolean isSameSecret(Secrets secrets, String one, String other) {
+        return secrets.toComparable(owner(environment), one, _ -> true)
+                .equals(secrets.toComparable(owner(environment), other, _ -> true));
+    }
+
     /** Returns a URL or key in its stored form. An empty value stays empty. */
     public static String encrypt(Secrets secrets, String environment, String plaintext) {
         return plaintext.isEmpty() ? "" : secrets.sealed(owner(environment), plaintext);

@@ -108,6 +108,18 @@ final class AuditIndexTest {
                 .containsExactly("file.change");
     }
 
+    @Test
+    void word_canHaveAlternatives() {
+        write(1, "test", List.of("prod/a", "prod/b", "prod/c", "dev/a"));
+
+        assertThat(search(new Criteria("", "", "", Criteria.splitWords("prod /a|/c"), 0, Long.MAX_VALUE)))
+                .extracting(AuditRecord::target)
+                .containsExactlyInAnyOrder("prod/a", "prod/c");
+        for (String text : List.of("|", "x|", "|x", "x||y"))
+            assertThat(search(new Criteria("", "", "", List.of(text), 0, Long.MAX_VALUE)))
+                    .isEmpty();
+    }
+
     private List<String> listActions(String action, String target) {
         return search(new Criteria("", action, target, List.of(), 0, Long.MAX_VALUE)).stream()
                 .map(AuditRecord::action)

@@ -35,9 +35,8 @@ class SettingsDiffTest {
     }
 
     @Test
-    void longEdit_isCut() {
-        assertThat(SettingsDiff.describe(PLAIN, new Settings("x".repeat(5_000), null, PLAIN.tags, null)))
-                .hasSize(2_001)
-                .endsWith("x…");
+    void longEdit_isCut_butNamesEveryField() {
+        assertThat(SettingsDiff.describe(PLAIN, new Settings("x".repeat(5_000), true, PLAIN.tags, null)))
+                .isEqualTo("owner=" + "x".repeat(1_994) + "… (changed: owner, protect)");
     }
 }

@@ -160,7 +160,11 @@ final class FileCacheTest {
         assertThat(sink.messages().get(2)).isInstanceOf(SubscriptionMessage.Directed.class);
         assertThat(subscriptions
                         .effective(
-                                ADA, instance, false, all -> CompletableFuture.completedFuture(LargeWork.isExclusive()))
+                                ADA,
+                                instance,
+                                false,
+                                false,
+                                all -> CompletableFuture.completedFuture(LargeWork.isExclusive()))
                         .join())
                 .isTrue();
     }

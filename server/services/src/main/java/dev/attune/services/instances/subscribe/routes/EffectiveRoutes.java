@@ -21,7 +21,6 @@ import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.config.ProfileFiles;
 import dev.attune.services.files.FileRequests;
 import dev.attune.services.files.read.FileService;
-import dev.attune.services.files.secrets.SecretReadLog;
 import dev.attune.services.files.tuned.TunedKey;
 import dev.attune.services.instances.subscribe.EffectiveFiles;
 import dev.attune.services.instances.subscribe.ProfileView;
@@ -43,10 +42,8 @@ public final class EffectiveRoutes implements Routes {
     private final SubscriptionService subscriptions;
 
     private final FileService fileService;
-    private final SecretReadLog secretReads;
 
-    public EffectiveRoutes(SubscriptionService subscriptions, FileService fileService, SecretReadLog secretReads) {
-        this.secretReads = secretReads;
+    public EffectiveRoutes(SubscriptionService subscriptions, FileService fileService) {
         this.fileService = fileService;
         this.subscriptions = subscriptions;
     }
@@ -79,8 +76,8 @@ public final class EffectiveRoutes implements Routes {
                 reader,
                 instance,
                 request.queryFlag("ownProfile"),
+                "reveal".equals(secrets),
                 found -> request.onWorker(() -> {
-                    if ("reveal".equals(secrets)) recordReads(reader, instance, found);
                     Map<Coordinate, List<TunedKey>> tuned = findTuned(request.principal(), found);
                     var response = new EffectiveResponse(
                             found.revision(),
@@ -109,15 +106,6 @@ public final class EffectiveRoutes implements Routes {
         if (skips)
             RequestWarnings.addNote(
                     "No Spring profile is known, so documents for profiles are not shown. Name the active ones with --profile.");
-    }
-
-    private void recordReads(Principal caller, InstanceSpec instance, EffectiveFiles found) {
-        for (EffectiveFiles.EffectiveFile each : found.files()) {
-            FileContent content = each.content();
-            Coordinate file =
-                    new Coordinate(instance.environment(), instance.application(), content.cluster(), content.file());
-            secretReads.recordReadable(caller, file, content);
-        }
     }
 
     /** The tag is weak, because it leaves out the revision, which every write to the cluster changes. */

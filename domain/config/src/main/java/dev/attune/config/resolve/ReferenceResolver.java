@@ -114,6 +114,15 @@ public final class ReferenceResolver {
         return missing;
     }
 
+    /** Returns the other files that the content itself names, by the name of the import or reference. */
+    public Map<String, FileName> listLinks() {
+        Map<String, FileName> links = new LinkedHashMap<>();
+        imports.forEach(each -> links.put(each.toString(), each));
+        countReferences().forEach((target, uses) -> uses.keySet().forEach(each -> links.put(each.name(), target)));
+        links.values().removeIf(self()::equals);
+        return links;
+    }
+
     /** Returns how often each reference is used, grouped by the file that it names. */
     private Map<FileName, Map<Reference, Integer>> countReferences() {
         if (references != null) return references;

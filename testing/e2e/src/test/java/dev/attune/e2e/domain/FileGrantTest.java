@@ -193,6 +193,7 @@ final class FileGrantTest extends SharedNodeFixture {
         List<String> refused = List.of(
                 issue("shared/a.properties:admin"),
                 issue("shared/a.properties:edit,release"),
+                issue("shared/a.properties:edit,release", "shared/db.properties:edit,release"),
                 issue("shared/*:edit,release", "shared/a.properties:read-secret"));
 
         for (String token : refused)
@@ -200,6 +201,51 @@ final class FileGrantTest extends SharedNodeFixture {
         assertThat(paste(issue("shared/a.properties:admin", "shared/db.properties:read-secret"), route, db))
                 .startsWith("20")
                 .doesNotContain("read-secret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"put", "change", "apply"})
+    void editorOfTheApplication_cannotPasteIntoAPublicFile(String route) throws Exception {
+        share("a", "p=1");
+        String editor = issue("shared/*:edit,release");
+
+        assertThat(paste(editor, route, readCiphertext("db"))).contains("read-secret on " + env + "/shared/db.prop");
+        ok(cli(editor), "set " + env + "/shared/db.properties size 2");
+        ok(cli(editor), "change create " + env + " --set shared/db.properties:size=3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"put", "key", "check", "canary", "change", "rollout", "dry-run", "apply"})
+    void referenceToAPrivateFile_needsTheGrantToReadIt(String route) throws Exception {
+        put(env + "/shared/a.properties", "p=1\n");
+        put(env + "/shared/private.properties", "margin=42\n");
+        String reference = "${private.properties#margin}";
+
+        assertThat(paste(issue("shared/a.properties:admin"), route, reference))
+                .contains("read on " + env + "/shared/private.properties");
+        assertThat(paste(issue("shared/a.properties:admin", "shared/private.properties:read"), route, reference))
+                .startsWith("20")
+                .doesNotContain("read on");
+    }
+
+    @Test
+    void ownerOfAnOverlay_addsNoImportThatItMayNotRead() {
+        put(env + "/shared/private.properties", "margin=42\nother=7\n");
+        InProcessCli east = cli(issue("shared/east/*:edit,release"));
+        String file = env + "/shared/east/a.properties";
+        String grant = "read on " + env + "/shared/private.properties";
+
+        assertThat(east.refused("attune.import=private.properties", "put", file))
+                .contains(grant);
+        east.ok("attune.import=db.properties", "put", file);
+
+        put(file, "attune.import=db.properties\nm=${private.properties#margin}\n");
+        ok(east, "set " + file + " size 1");
+        ok(east, "change create " + env + " --set shared/east/a.properties:size=2");
+        assertThat(east.refused("", "set", file, "o", "${private.properties#other}"))
+                .contains(grant);
+        put(file, "attune.import=private.properties\n");
+        ok(east, "set " + file + " size 1");
     }
 
     private String paste(String token, String route, String ciphertext) throws Exception {

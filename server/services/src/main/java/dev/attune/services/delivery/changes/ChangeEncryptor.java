@@ -16,6 +16,7 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.services.delivery.changes.ChangeService.Text;
+import dev.attune.services.files.imports.ImportAccess;
 import dev.attune.services.files.secrets.CopiedSecrets;
 import dev.attune.services.files.secrets.GrantedPermissions;
 import dev.attune.services.write.EditResolver;
@@ -62,9 +63,12 @@ record ChangeEncryptor(KeyspaceClient reads, EditResolver resolver) {
                 new SecretOptions(given.plaintext(), caller.rights().allows(Verb.READ_SECRET, file)),
                 level);
         Text encrypted = given.withContent(content);
+        GrantedPermissions author = new GrantedPermissions(caller.rights());
+        ImportAccess.requirePermitted(reads, author, file, content);
         CopiedSecrets.find(
-                        new GrantedPermissions(caller.rights()),
+                        author,
                         file,
+                        stored,
                         content.withSuppliedSecrets(encrypted.suppliedSecrets()),
                         () -> Bytes.EMPTY)
                 .ifPresent(copied -> copied.requirePermitted(reads));

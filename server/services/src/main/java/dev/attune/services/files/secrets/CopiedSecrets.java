@@ -3,10 +3,12 @@ package dev.attune.services.files.secrets;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.release.AuthorPermissions;
+import dev.attune.config.settings.FileSettings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
@@ -41,8 +43,15 @@ public final class CopiedSecrets {
      * @param current reads the file's current content, or returns an empty one
      */
     public static Optional<CopiedSecrets> find(
-            AuthorPermissions author, Coordinate file, Document content, Supplier<Bytes> current) {
-        if (author.readsAllSecrets(file) || (author.editsAll(file) && !author.readsSecrets(file)))
+            AuthorPermissions author,
+            Coordinate file,
+            FileSettings settings,
+            Document content,
+            Supplier<Bytes> current) {
+        // An editor of the whole application may reorganize it, but other applications read the secrets of a public
+        // file.
+        boolean isPublic = settings.shared() || FlagSources.isShared(file);
+        if (author.readsAllSecrets(file) || (author.editsAll(file) && !author.readsSecrets(file) && !isPublic))
             return Optional.empty();
         List<MatchResult> stored = Stream.concat(Stream.of(TextFile.shown(content.bytes())), content.values().stream())
                 .flatMap(CopiedSecrets::match)
@@ -91,10 +100,9 @@ public final class CopiedSecrets {
         }
     }
 
-    /** An author who cannot read the copy may also take it from a file that it edits, or from another overlay. */
+    /** An author who cannot read the copy may also take it from another overlay. */
     private boolean mayCopyFrom(Coordinate source) {
         return author.readsSecrets(source)
-                || (!author.readsSecrets(file)
-                        && (author.edits(source) || source.file().equals(file.file())));
+                || (!author.readsSecrets(file) && source.file().equals(file.file()));
     }
 }

@@ -18,6 +18,11 @@ public record GrantedPermissions(FilePermissions granted) implements AuthorPermi
     }
 
     @Override
+    public boolean readsSibling(Coordinate file, String name) {
+        return granted.allows(Verb.READ, file.environment(), file.application(), name);
+    }
+
+    @Override
     public boolean edits(Coordinate file) {
         return granted.allows(Verb.EDIT, file);
     }

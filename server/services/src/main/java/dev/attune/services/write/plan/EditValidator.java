@@ -27,6 +27,7 @@ import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.checks.CanaryRuleLimit;
 import dev.attune.services.files.checks.ContentChecker;
 import dev.attune.services.files.checks.ImportSchemaChecker;
+import dev.attune.services.files.imports.ImportAccess;
 import dev.attune.services.files.imports.Importers;
 import dev.attune.services.files.imports.PendingFiles;
 import dev.attune.services.files.outcomes.RolloutIndexCache;
@@ -121,6 +122,7 @@ public final class EditValidator {
             ResolvedEdit resolved, @Nullable AuthorPermissions author, PendingFiles pending) {
         FileSnapshot snapshot = resolved.snapshot();
         Document document = resolved.newContent().orElseThrow().parse();
+        if (author != null) ImportAccess.requirePermitted(store, author, snapshot.file(), document);
         FilePlanner.Content content = new FilePlanner.Content(
                         document, resolved.tuning().values())
                 .withSpelled(carrySpellings(resolved, document));
@@ -129,7 +131,7 @@ public final class EditValidator {
                 .withAll(SecretKeyIndex.plan(snapshot.view(), snapshot.file(), document));
         requireWithholding(document);
         if (author != null)
-            CopiedSecrets.find(author, snapshot.file(), document, snapshot::readCurrentContent)
+            CopiedSecrets.find(author, snapshot.file(), snapshot.settings(), document, snapshot::readCurrentContent)
                     .ifPresent(copied -> {
                         snapshot.view().beforeWaiting();
                         copied.requirePermitted(store);

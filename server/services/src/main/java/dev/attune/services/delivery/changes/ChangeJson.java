@@ -11,6 +11,7 @@ import dev.attune.api.changes.ChangeDetails;
 import dev.attune.api.changes.ChangeInfo;
 import dev.attune.api.changes.ChangeRequest;
 import dev.attune.api.changes.RollbackPlan;
+import dev.attune.api.rollouts.StartRolloutRequest;
 import dev.attune.config.change.CanaryEdit;
 import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
@@ -20,6 +21,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.Names;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.files.CanaryRuleReader;
@@ -65,9 +67,9 @@ public final class ChangeJson {
         ReleasePlan plan = held.plan();
         return new ChangeDetails(
                 toInfo(change, contents, held.digest(contents), !conflicts.isEmpty(), undoneBy),
-                plan.rollout(),
+                maskWebhook(plan.rollout()),
                 timeOrNull(plan.atMillis()),
-                change.dueMillis() > 0 ? plan.findRollout(change) : null,
+                change.dueMillis() > 0 ? maskWebhook(plan.findRollout(change)) : null,
                 plan.reviewers(),
                 emptyToNull(comments),
                 emptyToNull(conflicts.stream().map(Coordinate::toString).toList()),
@@ -78,6 +80,12 @@ public final class ChangeJson {
                 plan.intended() ? true : null,
                 plan.releasesOnApproval() ? true : null,
                 change.state().isOpen() ? held.rules().approvals() : null);
+    }
+
+    /** The path or the query of a webhook is often its only credential. */
+    private static @Nullable StartRolloutRequest maskWebhook(@Nullable StartRolloutRequest rollout) {
+        if (rollout == null || rollout.webhook() == null) return rollout;
+        return rollout.withWebhook(rollout.webhook().replaceFirst("(?s)(//[^/?#]*+).+", "$1/" + MaskedSecrets.MASK));
     }
 
     /** Returns the rollout, the time and the reviewers of a request. Fails with {@code INVALID_ARGUMENT}. */

@@ -10,7 +10,7 @@ interface Refusal {
 const ADVICE = / If that is intended, add --accept-warning ([a-z-]+)$/;
 
 /** A preview accepts these codes, so that the user can go on to the write, which asks. */
-export const ACCIDENTS = ["empty-content", "hides-keys", "breaks-files", "flag-in-use", "name-reused"];
+export const ACCIDENTS = ["empty-content", "hides-keys", "breaks-files", "flag-in-use", "name-reused", "secret-empty"];
 
 /** The refused writes that wait for the user's answer, oldest first. */
 export const accidents = new Store<{ message: string; answer: (intended: boolean) => void }[]>([]);

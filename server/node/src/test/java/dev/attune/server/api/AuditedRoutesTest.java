@@ -233,7 +233,7 @@ final class AuditedRoutesTest {
         as.done("POST", "/api/v1/envs/prod/apps/orders/secrets/encrypt", "");
         as.done("PUT", "/api/v1/envs/prod/apps/orders/signals/settings", "{\"keep\":[\"orders_total\"]}");
         as.done("DELETE", ORDERS + "app.yaml/releases/2", "");
-        as.done("POST", "/api/v1/envs/copy/promote", "{\"from\":\"prod\"}");
+        as.done("POST", "/api/v1/envs/copy/promote", "{\"from\":\"prod\",\"copySecrets\":true}");
         as.done("PUT", ORDERS + "gone.yaml", "a: 1\n");
         as.done("DELETE", ORDERS + "gone.yaml", "");
         as.done("PUT", "/api/v1/envs/prod/settings", "{\"keepReleases\":1,\"keepDays\":0}");

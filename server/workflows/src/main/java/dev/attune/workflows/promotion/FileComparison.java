@@ -313,8 +313,13 @@ final class FileComparison {
      *
      * @param put null if nothing is copied
      * @param copiedSecrets the names of the secrets whose values are copied
+     * @param unsetSecrets the names of the new secrets that have no value
      */
-    record Plan(PromoteResponse.File description, FileEdit.@Nullable PutEncrypted put, List<String> copiedSecrets) {}
+    record Plan(
+            PromoteResponse.File description,
+            FileEdit.@Nullable PutEncrypted put,
+            List<String> copiedSecrets,
+            Set<String> unsetSecrets) {}
 
     /**
      * What a request selects.
@@ -450,7 +455,7 @@ final class FileComparison {
 
     private Plan createPlan(
             @Nullable Document content, List<ComparedKey> copied, List<ComparedKey> skipped, Selection selection) {
-        if (content == null) return new Plan(describePlan(null, copied, skipped, List.of()), null, List.of());
+        if (content == null) return new Plan(describePlan(null, copied, skipped, List.of()), null, List.of(), Set.of());
         Set<String> named = differences.stream()
                 .filter(each ->
                         each.source() != null && selection.keys.patterns().contains(each.key()))
@@ -481,7 +486,11 @@ final class FileComparison {
         if (!transfer.copied().isEmpty())
             warnings.add(WarningCode.SECRET_COPIED.with(
                     "copies secrets of " + source.file().environment() + ": " + String.join(", ", transfer.copied())));
-        return new Plan(describePlan(put, copied, skipped, warnings), put, transfer.copied());
+        return new Plan(
+                describePlan(put, copied, skipped, warnings),
+                put,
+                transfer.copied(),
+                transfer.unset().keySet());
     }
 
     private Plan skipFile(boolean forSecrets, @Nullable KeepReason kept, Selection selection) {

@@ -58,9 +58,7 @@ record PromotionPlan(
                                     && !file.file().contains("/")
                             ? ""
                             : file.cluster() + "/");
-            String name = Excerpts.truncate(
-                    FileHistory.toUnit(file.file(), kept.get(0).key()), PART_LENGTH_MAX);
-            String option = name.matches("[\\w.-]+") ? name : "'" + name + "'";
+            String option = quote(FileHistory.toUnit(file.file(), kept.get(0).key()));
             String source = scope().from() + "/" + path + Objects.requireNonNullElse(file.sourceFile(), file.file());
             String target = scope().to() + "/" + path + file.file();
             throw new AttuneException(
@@ -69,6 +67,12 @@ record PromotionPlan(
                             + summarize(file) + ". To copy a key, promote that file with --key " + option
                             + ". To keep it, mark it with attune file settings --environment-key " + option + ".");
         }
+    }
+
+    /** Returns a key as the argument of a shell command. */
+    static String quote(String key) {
+        String name = Excerpts.truncate(key, PART_LENGTH_MAX);
+        return name.matches("[\\w.-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
     }
 
     /** A key that only the target has is left out, because it is the one difference that needs no decision. */

@@ -389,6 +389,7 @@ public final class PromotionService {
                     "files: " + puts.size() + " with " + bytes + " bytes (expected: <= " + Change.FILES_MAX
                             + " with <= " + Change.BYTES_MAX + " bytes; promote one "
                             + (plan.scope().application().isEmpty() ? "application" : "file") + " at a time)");
+        UnsetSecretCheck.check(plan, () -> releaser.readRules(caller, plan).approvals() > 0);
         if (plansStop) new DryRuns(pipeline).checkDraft(plan.toDryRun());
         else new DryRuns(pipeline).checkRelease(plan.toDryRun());
         // Even a dry run returns the secrets encrypted for the target.

@@ -392,7 +392,7 @@ final class FileWorkflowTest {
                 "db: {url: stage, ssl: true}\nsize: 2\nhosts: [a]\nkey: '{secret}hunter2'\npw: plain\n");
         run("file settings prod/shop/a.yaml --environment-key *.url");
 
-        assertThat(run("promote staging/shop prod --dry-run"))
+        assertThat(run("promote staging/shop prod --dry-run --accept-warning secret-empty"))
                 .contains("~ size: 1 -> 2", "- hosts[1]: b", "skipped db.url", "skipped own")
                 .doesNotContain("hunter2");
         assertThat(refused("promote staging/shop/a.yaml prod --key sise")).contains("Neither environment");

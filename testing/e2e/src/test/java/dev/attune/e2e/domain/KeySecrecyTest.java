@@ -128,7 +128,8 @@ final class KeySecrecyTest extends SharedNodeFixture {
                 "admin:\n  phrase: \"{secret}x\"\n---\nspring.config.activate.on-profile: eu\nmotto: \"{secret}x\"\n");
         put("test/shop/.env", "PORT=80\nSLOGAN={secret}x\n");
         put("test/shop/site.txt", "{secret}x");
-        assertThat(ok("promote test/shop prod")).contains("which programs do not get until you set them");
+        assertThat(ok("promote test/shop prod --accept-warning secret-empty"))
+                .contains("which programs do not get until you set them");
         RestClient rest =
                 RestClient.of(node.cli().endpoints()).withToken(node.cli().token());
         String file = "/api/v1/envs/prod/apps/shop/files/application.properties";

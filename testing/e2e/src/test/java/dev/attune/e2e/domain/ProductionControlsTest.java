@@ -23,7 +23,7 @@ final class ProductionControlsTest extends SharedNodeFixture {
         put("p1/shop/.env", "A=1\nTOKEN={secret}hunter4\n");
         put("p1/shop/tls.key", "{secret}hunter5");
 
-        assertThat(ok(node.as("promoter", "publisher"), "promote p1/shop d1"))
+        assertThat(ok(node.as("promoter", "publisher"), "promote p1/shop d1 --accept-warning secret-empty"))
                 .contains("until you set them: password, url", "until you set them: TOKEN");
         for (String file : List.of("a.yaml", ".env"))
             assertThat(ok("get d1/shop/" + file + " --reveal")).doesNotContain("hunter");

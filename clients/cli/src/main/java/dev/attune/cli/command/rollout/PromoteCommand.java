@@ -45,7 +45,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         description = {
             "Copy the changes of one environment to another.",
-            "Keys that have always differed or were changed in the target, environment-specific keys and the target's secrets are skipped, and new secrets arrive without a value. Lists and flags are copied whole. If the target environment requires approvals, a change request is submitted, which a later run releases."
+            "Keys that have always differed or were changed in the target, environment-specific keys and the target's secrets are skipped, and a new secret must have a value in the target. Lists and flags are copied whole. If the target environment requires approvals, a change request is submitted, which a later run releases."
         })
 public final class PromoteCommand extends BaseCommand implements CreatesNames {
     @Parameters(
@@ -58,7 +58,8 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
     String target = "";
 
     @Option(names = "--overlay", paramLabel = "NAME", description = "Only the files of this overlay.")
-    @Nullable String cluster;
+    @Nullable
+    String cluster;
 
     @Option(
             names = "--key",

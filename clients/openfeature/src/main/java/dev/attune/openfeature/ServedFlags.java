@@ -8,7 +8,6 @@ import dev.attune.model.flags.CompiledFlag;
 import dev.attune.model.flags.CompiledFlags;
 import dev.attune.model.flags.FlagOrigin;
 import dev.attune.model.flags.FlagVersion;
-import dev.attune.model.flags.RuleOperators;
 import dev.openfeature.sdk.ImmutableMetadata;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,18 +65,11 @@ final class ServedFlags {
                             flag,
                             new FlagVersion(flag.name(), origin, source.overlay(), source.number(), flag.digest()),
                             converted.computeIfAbsent(flag.metadata(), ServedFlags::convert),
-                            hasMasks && isMasked(flag, file)
+                            hasMasks && file.isMasked(flag)
                                     ? MaskedSecrets.describe("Flag " + flag.name(), address) + "."
                                     : null,
                             former == null ? new CopyOnWriteArrayList<>() : former.types()));
         }
-    }
-
-    private static boolean isMasked(CompiledFlag flag, CompiledFlags file) {
-        String targeting = String.valueOf(flag.definition().get("targeting"));
-        String sharedRules =
-                targeting.contains(RuleOperators.REFERENCE) ? file.evaluators().toString() : "";
-        return (flag.variants() + targeting + sharedRules).contains(MaskedSecrets.MASK);
     }
 
     private static ImmutableMetadata convert(Map<String, ?> metadata) {
@@ -92,7 +84,8 @@ final class ServedFlags {
         return builder.build();
     }
 
-    @Nullable ServedFlag find(String name) {
+    @Nullable
+    ServedFlag find(String name) {
         return flags.get(name);
     }
 

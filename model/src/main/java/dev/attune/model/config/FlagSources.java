@@ -54,7 +54,7 @@ public record FlagSources(boolean own, boolean shared) {
                 .anyMatch(key -> key.equals("flags") || (key.startsWith("flags") && key.contains(".variants")));
     }
 
-    /** Returns a file as a reader of flags gets it. Its keys are empty, not null, so that no secret in it is decrypted. */
+    /** Returns a file as a reader of flags gets it. Its keys are empty, not null, which tells it from plain text. */
     public static FileContent toText(String name, FileContent file) {
         return new FileContent(
                 name, file.cluster(), file.release(), file.revision(), file.sha256(), file.text(), Map.of());

@@ -2,6 +2,7 @@ package dev.attune.model.flags;
 
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.MaskedSecrets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,6 +65,13 @@ public record CompiledFlags(
         Map<String, @Nullable Object> merged = new LinkedHashMap<>(base);
         merged.putAll(overrides);
         return merged;
+    }
+
+    /** Returns whether the values of a flag may depend on a secret that the server has masked. */
+    public boolean isMasked(CompiledFlag flag) {
+        String targeting = String.valueOf(flag.definition().get("targeting"));
+        String sharedRules = targeting.contains(RuleOperators.REFERENCE) ? evaluators.toString() : "";
+        return (flag.variants() + targeting + sharedRules).contains(MaskedSecrets.MASK);
     }
 
     /** Evaluates every flag, or fails with {@code TOO_LARGE} if the rules take too many steps in total. */

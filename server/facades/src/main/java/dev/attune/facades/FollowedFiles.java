@@ -34,9 +34,16 @@ public final class FollowedFiles {
     private static final long LARGE_STATE_SECONDS_MAX = 55;
 
     private final SubscriptionService subscriptions;
+    private final boolean allowsMasks;
 
     public FollowedFiles(Services services) {
+        this(services, false);
+    }
+
+    /** @param allowsMasks whether the caller handles masked secrets itself. Otherwise, one fails the whole read */
+    public FollowedFiles(Services services, boolean allowsMasks) {
         this.subscriptions = services.subscriptions();
+        this.allowsMasks = allowsMasks;
     }
 
     /** Receives the updates. Called by one thread at a time, in order, and must not block. */
@@ -108,7 +115,7 @@ public final class FollowedFiles {
     }
 
     private ConfigUpdate requireNoMasks(ConfigUpdate update) {
-        MaskedSecrets.requireNone(update.files());
+        if (!allowsMasks) MaskedSecrets.requireNone(update.files());
         return update;
     }
 
@@ -125,7 +132,9 @@ public final class FollowedFiles {
             if (refused.get()) return true;
             if (message instanceof SharedUpdate shared) {
                 // These clients would take a mask for the value.
-                Optional<String> masked = MaskedSecrets.find(shared.update().files());
+                Optional<String> masked = allowsMasks
+                        ? Optional.empty()
+                        : MaskedSecrets.find(shared.update().files());
                 refused.set(masked.isPresent());
                 if (masked.isPresent()) ends.accept(new AttuneException(ErrorCode.PERMISSION_DENIED, masked.get()));
                 else gets.accept(shared.update());

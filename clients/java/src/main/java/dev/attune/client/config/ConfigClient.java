@@ -4,6 +4,7 @@ import dev.attune.client.session.Session;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.InstanceSpec;
+import dev.attune.model.config.UnsetSecretNotes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -179,6 +180,8 @@ public final class ConfigClient implements ConfigSubscriber {
                     "the configuration of " + instance.environment() + "/" + instance.application() + " is empty: "
                             + cause.getMessage());
         }
+        UnsetSecretNotes.describe(feed.offered().files().values())
+                .ifPresent(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         return new Config(feed, clock, starts);
     }
 

@@ -208,7 +208,8 @@ final class ConfigFeed extends Stream {
         return decisions.hold();
     }
 
-    @Nullable RejectedUpdate vetoed() {
+    @Nullable
+    RejectedUpdate vetoed() {
         return vetoed;
     }
 
@@ -231,6 +232,10 @@ final class ConfigFeed extends Stream {
 
     ConfigSnapshot current() {
         return current;
+    }
+
+    ConfigSnapshot offered() {
+        return offered;
     }
 
     /** Makes a first snapshot without files a failure, which no participant sees and no offline cache stores. */
@@ -262,7 +267,8 @@ final class ConfigFeed extends Stream {
         return answered;
     }
 
-    @Nullable AttuneException failure() {
+    @Nullable
+    AttuneException failure() {
         AttuneException ended = failure;
         return ended != null ? ended : session.refusal().orElse(null);
     }

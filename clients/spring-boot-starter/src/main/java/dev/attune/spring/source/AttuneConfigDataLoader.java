@@ -6,6 +6,7 @@ import dev.attune.client.config.MissingConfigException;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.ProfileFiles;
+import dev.attune.model.config.UnsetSecretNotes;
 import dev.attune.model.text.UrlCredentials;
 import java.util.Map;
 import org.apache.commons.logging.Log;
@@ -75,6 +76,7 @@ final class AttuneConfigDataLoader implements ConfigDataLoader<AttuneConfigDataR
                     + selection.application() + " starts with its offline cache, which is "
                     + config.age().toSeconds()
                     + " s old");
+        UnsetSecretNotes.describe(config.snapshot().files().values()).ifPresent(log::warn);
         boolean missing = selection.file() != null
                 && selection.of(config.snapshot().files().keySet()).isEmpty();
         if (missing && !resource.isOptional()) throw new ConfigDataResourceNotFoundException(resource);

@@ -190,7 +190,7 @@ public final class AttuneConnection implements AutoCloseable {
             throw new AttuneImportException(
                     "attune: " + e.getMessage(), "Correct the settings that begin with attune.");
         }
-        if (!properties.start().localCopies()) builder.snapshotDirectory(null);
+        if (!properties.start().localCopies() || Launch.isTraining()) builder.snapshotDirectory(null);
         else if (properties.start().directory() != null)
             builder.snapshotDirectory(properties.start().directory());
         return builder.build();

@@ -4,11 +4,17 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.springframework.boot.SpringApplication;
+import org.springframework.core.SpringProperties;
 import org.springframework.util.ClassUtils;
 
 /** Finds out how the application was launched. Call it on the thread that starts the application. */
 final class Launch {
+    private static final Pattern TRAINING_OPTION =
+            Pattern.compile("-XX:(ArchiveClassesAtExit=|DumpLoadedClassList=|AOTCacheOutput=|AOTMode=record).*");
+
     private Launch() {}
 
     /** Returns whether Spring's test framework starts the application, as for a {@code @SpringBootTest} or a test slice. */
@@ -20,9 +26,19 @@ final class Launch {
 
     /** Returns whether a debugger has launched this process. */
     static boolean isDebugged() {
+        return hasJvmArgument(Launch::startsWithDebugger);
+    }
+
+    /** Returns whether this run records a CDS archive or an AOT cache. It is part of an image build, so it must leave no secret on the disk. */
+    static boolean isTraining() {
+        return "onRefresh".equalsIgnoreCase(SpringProperties.getProperty("spring.context.exit"))
+                || hasJvmArgument(TRAINING_OPTION.asMatchPredicate());
+    }
+
+    private static boolean hasJvmArgument(Predicate<String> wanted) {
         return ClassUtils.isPresent("java.lang.management.ManagementFactory", null)
                 && ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                        .anyMatch(Launch::startsWithDebugger);
+                        .anyMatch(wanted);
     }
 
     /** A port that only waits for a debugger does not count, because production instances may have one. */

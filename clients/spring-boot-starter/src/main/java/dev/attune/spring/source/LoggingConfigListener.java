@@ -5,10 +5,12 @@ import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.config.Names;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.logging.LoggingApplicationListener;
 import org.springframework.context.ApplicationListener;
@@ -56,17 +58,40 @@ final class LoggingConfigListener implements ApplicationListener<ApplicationEnvi
                     KEY + ": " + location + " (expected: a released file)",
                     "Release the file, or correct the name. The forms are attune:FILE and attune:APPLICATION/FILE.");
         }
+        // A training run halts the JVM, which then deletes no temporary file.
+        if (Launch.isTraining() && MaskedSecrets.mayHaveSecrets(content)) return "";
         try {
             MaskedSecrets.requireNone(List.of(content));
             Path directory = Files.createTempDirectory("attune-logging");
             directory.toFile().deleteOnExit();
-            Path file = Files.write(
-                    directory.resolve(Names.toSegment(content.file())),
-                    content.text().toArray());
+            Path file = Files.write(directory.resolve(Names.toSegment(content.file())), fillSecrets(content));
             file.toFile().deleteOnExit();
             return file.toUri().toString();
         } catch (IOException e) {
             throw new UncheckedIOException("Could not store " + location + " in a temporary directory", e);
         }
+    }
+
+    /** The text of a file with keys has its secrets encrypted. Their escapes are ASCII, so the file's encoding does not matter. */
+    private static byte[] fillSecrets(FileContent content) {
+        if (content.keys() == null || content.layers().isEmpty())
+            return content.text().toArray();
+        String text = new String(content.text().toArray(), StandardCharsets.ISO_8859_1);
+        boolean isXml = content.file().endsWith(".xml");
+        String escape = isXml ? "&#x%x;" : "\\u%04x";
+        for (Map.Entry<String, String> each : content.layers().get(0).replaced().entrySet()) {
+            if (!each.getKey().startsWith("{sealed:")) continue;
+            String secret = each.getValue().replace("$${", "${");
+            String escaped = (isXml ? secret.codePoints() : secret.chars())
+                    .mapToObj(c -> c > ' ' && c <= '~' && "\"'\\<>&".indexOf(c) < 0
+                            ? Character.toString(c)
+                            : escape.formatted(c))
+                    .collect(Collectors.joining());
+            // YAML has no escapes in single quotes.
+            if (content.file().matches(".*\\.ya?ml"))
+                text = text.replace("'" + each.getKey() + "'", '"' + escaped + '"');
+            text = text.replace(each.getKey(), escaped);
+        }
+        return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 }

@@ -7,6 +7,7 @@ import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.model.config.MaskedSecrets;
 import dev.attune.model.flags.Bucketing;
 import dev.attune.model.flags.CompiledFlag;
 import dev.attune.model.flags.CompiledFlags;
@@ -31,8 +32,11 @@ final class FlagSet {
     private final Supplier<String> text;
     private final CompiledFlags file;
     private final Set<String> setIds;
+    // The flags with a secret that the caller may not read.
+    private final Set<String> masked;
 
-    private FlagSet(Supplier<String> text, CompiledFlags file, Set<String> setIds) {
+    private FlagSet(Supplier<String> text, CompiledFlags file, Set<String> setIds, Set<String> masked) {
+        this.masked = masked;
         this.text = text;
         this.file = file;
         this.setIds = setIds;
@@ -59,7 +63,10 @@ final class FlagSet {
         Set<String> setIds = file.flags().values().stream()
                 .map(flag -> readSetId(flag.metadata()))
                 .collect(Collectors.toSet());
-        return new FlagSet(() -> text, file, setIds);
+        Set<String> masked = text.contains(MaskedSecrets.MASK)
+                ? Set.copyOf(Maps.filterValues(file.flags(), file::isMasked).keySet())
+                : Set.of();
+        return new FlagSet(masked.isEmpty() ? () -> text : () -> write(file, masked), file, setIds, masked);
     }
 
     /** Estimates the memory of the compiled rules, and of the copies of the file's metadata in its flags and their evaluations. */
@@ -85,16 +92,19 @@ final class FlagSet {
                 file.evaluators(),
                 flagSetIds.contains(readSetId(file.metadata())) ? file.metadata() : Map.of(),
                 0);
-        return new FlagSet(() -> write(selected), selected, found);
+        return new FlagSet(() -> write(selected, masked), selected, found, masked);
     }
 
-    private static String write(CompiledFlags selected) {
+    /** Leaves the masked flags out, because a provider would take the mask for the value. */
+    private static String write(CompiledFlags selected, Set<String> masked) {
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put("flags", Maps.transformValues(selected.flags(), flag -> {
-            Map<String, @Nullable Object> definition = new LinkedHashMap<>(flag.definition());
-            definition.put("metadata", flag.metadata());
-            return definition;
-        }));
+        json.put(
+                "flags",
+                Maps.transformValues(Maps.filterKeys(selected.flags(), name -> !masked.contains(name)), flag -> {
+                    Map<String, @Nullable Object> definition = new LinkedHashMap<>(flag.definition());
+                    definition.put("metadata", flag.metadata());
+                    return definition;
+                }));
         if (!selected.evaluators().isEmpty()) json.put(CompiledFlags.EVALUATORS, selected.evaluators());
         json.put("metadata", selected.metadata());
         return Json.write(json).toUtf8();
@@ -124,12 +134,17 @@ final class FlagSet {
 
     /** Evaluates every flag, or fails with {@code TOO_LARGE} if the rules take too many steps in total. */
     Map<String, FlagEvaluation> evaluateAll(Map<String, ?> context) {
-        return file.evaluateAll(context, System::currentTimeMillis);
+        Map<String, FlagEvaluation> results = file.evaluateAll(context, System::currentTimeMillis);
+        masked.forEach(name -> results.replace(name, evaluate(name, context)));
+        return results;
     }
 
     /** @param context the attributes of the user */
     FlagEvaluation evaluate(String name, Map<String, ?> context) {
         CompiledFlag flag = file.flags().get(name);
+        if (flag != null && masked.contains(name))
+            return new FlagEvaluation.Failure(
+                    FlagEvaluation.Code.GENERAL, MaskedSecrets.describe(name), flag.metadata());
         return flag == null
                 ? new FlagEvaluation.Failure(
                         FlagEvaluation.Code.FLAG_NOT_FOUND, "There is no flag " + name + ".", metadata())

@@ -54,7 +54,7 @@ public final class OpenFeature implements ForeignProtocol {
                         Names.require(ENVIRONMENT, settings.getOrDefault(ENVIRONMENT, "")),
                         Names.require(APPLICATION, settings.getOrDefault(APPLICATION, "")),
                         Bucketing.parse(settings.getOrDefault(Bucketing.SETTING, ""))),
-                new FollowedFiles(services),
+                new FollowedFiles(services, true),
                 new PollingInstances(services, INSTANCE_EXPIRY),
                 services.streams().memory());
         CorsPolicy cors = CorsPolicy.parse(ORIGINS, settings.getOrDefault(ORIGINS, ""));

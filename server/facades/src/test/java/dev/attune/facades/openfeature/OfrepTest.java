@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.attune.facades.RunningFacade;
+import dev.attune.model.config.MaskedSecrets;
+import dev.attune.model.flags.Bucketing;
 import java.io.IOException;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpResponse;
@@ -71,6 +73,34 @@ final class OfrepTest {
         assertThat(call(ALL + "/f", USER, "Flagd-Selector", "flagSetId=web"))
                 .contains("application flags or web (selector flagSetId=web)");
         assertThat(server.call("POST", ALL + "/f", USER)).startsWith("401 ").contains("errorDetails");
+    }
+
+    @Test
+    void secretOfAFlag_isDecrypted_orFailsOnlyThatFlag() {
+        String secret =
+                "{\"state\": \"ENABLED\", \"variants\": {\"a\": {\"apiKey\": \"{secret}k3y\"}}, \"defaultVariant\": \"a\"}";
+        server.release("pay", "flags.json", "{\"flags\": {\"s\": " + secret + ", \"f\": {" + FLAG + "}}}");
+
+        assertThat(call(ALL + "/f", USER, "Flagd-Selector", "pay")).startsWith("200 ");
+        assertThat(call(ALL + "/s", USER, "Flagd-Selector", "pay"))
+                .contains("\"errorCode\":\"GENERAL\"", "read-secret");
+        assertThat(call(ALL, USER, "Flagd-Selector", "pay"))
+                .startsWith("200 ")
+                .contains("\"value\":1.0", "read-secret")
+                .doesNotContain("apiKey");
+        assertThat(server.send("POST", ALL + "/s", USER, "X-API-Key", "admin", "Flagd-Selector", "pay")
+                        .join()
+                        .body())
+                .contains("{\"apiKey\":\"k3y\"}");
+    }
+
+    @Test
+    void textForProvidersThatEvaluateLocally_lacksTheFlagsWithAMask() {
+        String masked = FLAG.replace("1.0", "\"" + MaskedSecrets.MASK + "\"");
+        FlagSet flags =
+                FlagSet.parse("{\"flags\": {\"s\": {" + masked + "}, \"f\": {" + FLAG + "}}}", Bucketing.CURRENT);
+
+        assertThat(FlagSet.parse(flags.text(), Bucketing.CURRENT).names()).containsExactly("f");
     }
 
     @Test

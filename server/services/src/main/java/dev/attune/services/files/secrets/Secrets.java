@@ -21,6 +21,7 @@ import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.Digests;
 import dev.attune.model.config.FileContent;
 import dev.attune.model.config.FileLayer;
+import dev.attune.model.config.FlagSources;
 import dev.attune.model.config.Placeholders;
 import dev.attune.model.config.Release;
 import dev.attune.model.text.TextFile;
@@ -323,8 +324,14 @@ public final class Secrets {
         if (!hasSecrets(update)) return update;
         List<FileContent> files = new ArrayList<>();
         for (FileContent each : update.files())
-            files.add(revealed(new Coordinate(environment, application, each.cluster(), each.file()), each, access));
+            files.add(revealed(toCoordinate(environment, application, each), each, access));
         return new ConfigUpdate(update.revision(), update.complete(), files, update.removed());
+    }
+
+    private static Coordinate toCoordinate(String environment, String application, FileContent file) {
+        return file.file().equals(FlagSources.SHARED_FILE)
+                ? new Coordinate(environment, FlagSources.SHARED_APPLICATION, file.cluster(), FlagSources.FILE)
+                : new Coordinate(environment, application, file.cluster(), file.file());
     }
 
     /** Returns the secrets that {@link #revealed} shows in plaintext to a caller. */
@@ -332,7 +339,7 @@ public final class Secrets {
             String environment, String application, ConfigUpdate update, SecretAccess access) {
         List<SecretRead> reads = new ArrayList<>();
         for (FileContent each : update.files()) {
-            Coordinate file = new Coordinate(environment, application, each.cluster(), each.file());
+            Coordinate file = toCoordinate(environment, application, each);
             if (findEncrypted(each).stream().noneMatch(value -> hasSecret(value, access))) continue;
             reads.add(SecretRead.of(file, each, access));
         }
@@ -370,7 +377,7 @@ public final class Secrets {
     /** Returns the encrypted values that a reader of the file gets, including those of imported files. */
     private static List<String> findEncrypted(FileContent file) {
         Map<String, String> keys = file.keys();
-        if (keys == null) return tokens(TextFile.shown(file.text()));
+        if (keys == null || FlagSources.isText(file)) return tokens(TextFile.shown(file.text()));
         List<String> found = new ArrayList<>();
         BiConsumer<String, String> add = (key, value) -> {
             if (value.contains(SecretSyntax.ENCRYPTED_START)) found.addAll(tokens(value));
@@ -386,7 +393,7 @@ public final class Secrets {
 
     private FileContent revealed(Coordinate file, FileContent content, SecretAccess access) {
         Map<String, String> keys = content.keys();
-        if (keys == null) return revealedText(file, content, access);
+        if (keys == null || FlagSources.isText(content)) return revealedText(file, content, access);
         // Where placeholders are still to be resolved, a secret is escaped as text.
         UnaryOperator<String> escape = content.layers().isEmpty() ? UnaryOperator.identity() : Placeholders::ofText;
         return new FileContent(
@@ -402,13 +409,14 @@ public final class Secrets {
                         .toList());
     }
 
-    /** A file without keys is read as text, so the text itself is decrypted. Clients verify it by its hash. */
+    /** A file without keys, or of flags, is read as text, so the text itself is decrypted. Clients verify it by its hash. */
     private FileContent revealedText(Coordinate file, FileContent content, SecretAccess access) {
-        Bytes text = revealContentIf(file, Format.TEXT, content.text(), access);
+        Bytes text = revealContentIf(file, content.keys() == null ? Format.TEXT : Format.JSON, content.text(), access);
         if (text.equals(content.text())) return content;
         // Clients mask these in their error reports. They recognize a long secret by its words, and need only know that
         // there is one.
         Map<String, String> shortSecrets = new LinkedHashMap<>();
+        content.layers().forEach(layer -> shortSecrets.putAll(layer.replaced()));
         for (String token : findEncrypted(content))
             if (token.length() <= SHORT_TOKEN_LENGTH_MAX)
                 shortSecrets.put(token, Placeholders.ofText(revealIf(file, token, access)));
@@ -424,7 +432,7 @@ public final class Secrets {
                 content.revision(),
                 Digests.sha256(text),
                 text,
-                null,
+                content.keys(),
                 layers);
     }
 

@@ -105,7 +105,8 @@ final class ApplicationState {
             return pointer.hold() != null && pointer.hold().release() == 0;
         }
 
-        @Nullable Loaded release(CanarySelection selection) {
+        @Nullable
+        Loaded release(CanarySelection selection) {
             if (pointer == null) return null;
             Long chosen = selection.releases().get(file);
             return releases.get(chosen == null ? Long.valueOf(pointer.stable()) : chosen);
@@ -187,7 +188,8 @@ final class ApplicationState {
     }
 
     /** Returns a release that is in the state; otherwise null. */
-    @Nullable Loaded release(Coordinate file, long number) {
+    @Nullable
+    Loaded release(Coordinate file, long number) {
         Entry entry = entry(file);
         return entry == null ? null : entry.releases.get(number);
     }
@@ -377,10 +379,7 @@ final class ApplicationState {
 
     /** Every file of the view. */
     ConfigUpdate complete(ViewKey view, CanarySelection selection) {
-        Contents all = contents(view, selection);
-        List<FileContent> contents = new ArrayList<>();
-        for (String name : names) if (view.sees(name)) all.of(name).ifPresent(contents::add);
-        return new ConfigUpdate(revision, true, contents, List.of());
+        return new ConfigUpdate(revision, true, contents(view, selection).listAll(), List.of());
     }
 
     /** Returns the view's changes after revision {@code earlier}; empty if there are none. */

@@ -12,6 +12,7 @@ import dev.attune.model.config.FlagSources;
 import dev.attune.model.config.MergedKeys;
 import dev.attune.model.config.Placeholders;
 import dev.attune.model.config.ProfileFiles;
+import dev.attune.model.config.UnsetSecretNotes;
 import dev.attune.services.base.memory.NodeLimits;
 import dev.attune.services.instances.subscribe.cache.Loaded;
 import dev.attune.services.instances.subscribe.cache.ParsedRelease;
@@ -71,6 +72,26 @@ final class Contents {
             admit.accept(bytes);
         });
         return content;
+    }
+
+    /** Returns all files of the view. A file that is one secret without a value is missing, so the first one with layers has its note. */
+    List<FileContent> listAll() {
+        List<FileContent> files = new ArrayList<>();
+        List<String> absent = new ArrayList<>();
+        for (String name : names) {
+            if (!view.sees(name)) continue;
+            of(name).ifPresentOrElse(
+                            files::add,
+                            () -> Optional.ofNullable(parsed(view.locate(application, name)))
+                                    .ifPresent(each ->
+                                            absent.add(each.written().file().toString())));
+        }
+        if (!absent.isEmpty())
+            files.stream()
+                    .filter(each -> !each.layers().isEmpty())
+                    .findFirst()
+                    .ifPresent(first -> files.set(files.indexOf(first), UnsetSecretNotes.add(first, absent)));
+        return files;
     }
 
     private void countExpansion(long more) {

@@ -1,9 +1,11 @@
 package dev.attune.services.instances.subscribe.cache;
 
+import com.google.common.collect.Maps;
 import dev.attune.config.edit.WithheldSecrets;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.InvalidDocumentException;
 import dev.attune.config.format.ParseLimits;
+import dev.attune.config.format.SecretSyntax;
 import dev.attune.config.format.SpringScalars;
 import dev.attune.config.release.MergedCopy;
 import dev.attune.config.release.Pointer;
@@ -18,9 +20,11 @@ import dev.attune.model.config.FileLayer;
 import dev.attune.model.config.PackedKeys;
 import dev.attune.model.config.Placeholders;
 import dev.attune.model.config.Release;
+import dev.attune.model.config.UnsetSecretNotes;
 import dev.attune.services.base.memory.NodeLimits;
 import dev.attune.services.files.LiveDocuments;
 import dev.attune.services.files.secrets.Secrets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,19 +95,25 @@ public record ParsedRelease(
         Bytes parsable = keys == null && stored.declaredFormat() != null ? Bytes.EMPTY : release.text();
         if (document != null && keys != null && stored.spelled() != null)
             parsable = SpringScalars.tag(document, stored.spelled());
+        List<String> withheld = original.withholds() ? listWithheld(file, original) : List.of();
         return new ParsedRelease(
                 content,
                 layer,
-                new FileLayer(file, release.number(), parsable, keys, replaced, fixed),
+                UnsetSecretNotes.add(
+                        new FileLayer(file, release.number(), parsable, keys, replaced, fixed),
+                        withheld.stream().map(name -> name + " in " + file).toList()),
                 stored.mergedWith() > 0,
-                original.withholds()
-                        ? Secrets.listUnset(
-                                file,
-                                original.formatOf(file.file()),
-                                original.release().text())
-                        : List.of(),
+                withheld,
                 original.withholds()
                         && WithheldSecrets.isWholeFile(original.release().text()));
+    }
+
+    private static List<String> listWithheld(Coordinate file, StoredRelease stored) {
+        List<String> names = new ArrayList<>(Secrets.listUnset(
+                file, stored.formatOf(file.file()), stored.release().text()));
+        names.addAll(
+                Maps.filterValues(stored.bindings(), SecretSyntax::hasUnset).keySet());
+        return List.copyOf(names);
     }
 
     private static StoredRelease withhold(Coordinate file, StoredRelease stored, ParseLimits limits) {

@@ -1,6 +1,7 @@
 package dev.attune.config.edit;
 
 import dev.attune.config.format.SecretSyntax;
+import dev.attune.model.config.Placeholders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +11,8 @@ import java.util.regex.Pattern;
 
 /**
  * Decides whether a key and its value are an evident credential, in linear time. The less a name says, the more the value must look like one:
- * anything may be a {@code password}, but a {@code key} must be random.
+ * any literal may be a {@code password}, a {@code token} must not be a number or a name, and a {@code key} must be random. The settings inside a
+ * value, and the defaults of its placeholders, are decided in the same way.
  */
 public final class CredentialRule {
     private static final int RANDOM_LENGTH_MIN = 12;
@@ -21,76 +23,115 @@ public final class CredentialRule {
             "key", "pass", "pw", "psw", "secret", "token", "cred", "salt", "pepper", "auth", "code", "sign", "sen");
 
     private static final Pattern PASSWORD_NAME = Pattern.compile(
-            "(?:pass(?:word|wd|phrase)s?|pwd|secrets?|(?:secret|private)(?:access)?key|senha|contrasena)$");
+            "(?:pass(?:word|wd|phrase)s?|pwd|secret|(?:secret|private)(?:access)?key|(?:require|store|key|db)pass|masterauth"
+                    + "|authuserinfo|senha|contrasena)$");
     private static final Set<String> PASSWORD_WORDS = Set.of("pass", "pw", "psw", "pswd");
     private static final Pattern TOKEN_NAME =
-            Pattern.compile("(?:token|credentials?|(?:api|app|access|account|admin|aes"
+            Pattern.compile("(?:token|secrets|credentials?|(?:api|app|access|account|admin|aes"
                     + "|auth|client|crypto|(?:en|de)crypt(?:ion|or)?|hmac|jwt|licen[cs]e|master|mch|rememberme|security|service"
                     + "|shared|sign(?:ing|er|ature)?|subscription|token)keys?)$");
-    private static final Pattern HINT =
-            Pattern.compile("keys?$|pass|secret|token|salt$|pepper$|auth(?:orization|code)?$|appcode$|signature$");
+    private static final Pattern HINT = Pattern.compile(
+            "keys?$|pass|secret|token|credential|salt$|pepper$|auth(?:orization|code)?$|appcode$|signature$");
 
-    /** Before the last word, these make it the name of a feature or of something public, as in {@code reset-password}. */
-    private static final Set<String> QUALIFIERS = Set.of(
-            ("reset forgot forget change update recover recovery confirm use show hide require enable allow check"
-                            + " validate invalid wrong max min public pub publishable site")
-                    .split(" ", -1));
+    /** Before a credential's name, these make it the name of a feature or of something public, as in {@code reset-password}. */
+    private static final Set<String> QUALIFIERS =
+            toSet("reset forgot forget change update recover recovery confirm use show hide require enable allow check"
+                    + " validate invalid wrong max min per public pub publishable site existing pull");
 
     /** As the last word, these name a property of a credential. */
-    private static final Set<String> PROPERTIES = Set.of(
-            "id ids name names alias type prefix header path file location url uri class algorithm version region"
-                    .split(" ", -1));
+    private static final Set<String> PROPERTIES = toSet(
+            "id ids name names alias type prefix header path file location url uri class algorithm version region pattern regex"
+                    + " format template message");
 
     /** Placeholders of other tools, and values that are encrypted or kept elsewhere. */
-    private static final Pattern STAND_IN =
-            Pattern.compile("(?s)\\{cipher}.*+|ENC\\(.*+|#\\{.*+|\\{\\{.*+|\\{[\\w.-]*+}"
-                    + "|\\[]|@[\\w.-]++@|%[\\w.-]++%|<[^>]*+>|\\$[A-Z_][A-Z0-9_]*+|\\$\\(.*+|\\*++|(?:vault|arn):.*+");
+    private static final Pattern STAND_IN = Pattern.compile(
+            "(?s)\\{cipher}.*+|ENC\\(.*+|#\\{.*+|\\{\\{.*+|\\{[\\w.-]*+}|\\[]|@[\\w.-]++@|%[\\w.-]++%|%s|<.*>|<[A-Za-z_-]++"
+                    + "|\\$[A-Z_][A-Z0-9_]*+|\\$\\(.*+|[*.:?-]++|(?:vault|arn):.*+|__[A-Z_]++|(?:[A-Z]++_)++(?:SECRET|TOKEN|KEY|PASSWORD)");
+    /** Words that ask the reader to fill in a blank. */
+    private static final Pattern BLANK = Pattern.compile(
+            "(?i)^\\W?(?:your|you[ _-]|dummy|todo$|tbd$|replace|placeholder|(?:put|enter|insert|fill)[ _-])|change[ _-]?(?:me|this)"
+                    + "|[ _-](?:here|placeholder)$|(?<![a-z\\d])x{3}(?:x|\\b|_)|\\*{4}|\\.{3}$|^([a-z])\\1{11}|[您你]的|请|填写|替换");
 
+    private static final Pattern WORDS = Pattern.compile("[\\p{L}\\d _.,:/*\\[\\]-]++");
     private static final Pattern SWITCH = Pattern.compile("(?i)true|false|yes|no|on|off|null|none|enabled|disabled");
     private static final Pattern LOCATION =
             Pattern.compile("(?s)(?:[a-z][a-z0-9+-]*+://|classpath\\*?:|file:|[A-Za-z]:[\\\\/]|\\.{1,2}/|~/).*+");
     private static final Pattern FILE_NAME = Pattern.compile("\\.(?:pem|key|der|jks|p8|p12|pfx|json|txt|html|ftl)$");
     private static final Pattern PATH = Pattern.compile("/[\\w./*{}-]*+");
-    /** The label of a field, or a sentence. */
-    private static final Pattern TEXT = Pattern.compile("^(?:Password|Secret|Token|Senha):?$|^\\p{Lu}\\p{Ll}++ \\p{L}");
-    /** Words in a script that passwords are rarely typed in. */
-    private static final Pattern OTHER_SCRIPT = Pattern.compile("[\\p{L}&&\\P{IsLatin}]{2}");
-    /** One word that has an ASCII letter or digit. */
-    private static final Pattern TYPED = Pattern.compile("[^\\sA-Za-z0-9]*+[A-Za-z0-9]\\S*+");
 
-    /** A number, a duration, or the name of a header or parameter. */
+    /** A sentence, or words in a script that tokens are not written in. */
+    private static final Pattern TEXT = Pattern.compile("^\\p{Lu}\\p{Ll}++(?: \\p{L}|:?$)|[\\p{L}&&\\P{IsLatin}]{2}");
+    /** A number, a duration or a time; a tokenizer's symbol; a list of roles; or the name of a setting, a header or a parameter. */
     private static final Pattern SETTING = Pattern.compile(
-            "(?i)-?\\d{1,15}+[a-z]{0,2}|PT?\\d++[dhms]|authorization|bearer|x-[a-z-]++|(?:access|refresh|auth)?[_-]?token"
-                    + "|api[_-]?key");
+            "-?\\d{1,15}+(?:[.,_]\\d++){0,4}+(?i:e-?\\d++|[a-z]{0,2})|PT?\\d++[dhmsDHMS]|\\d{4}-\\d\\d-\\d\\d[T ].*+|\\[\\w++]"
+                    + "|[A-Za-z_-]++[,|][A-Za-z_,| -]++|[A-Z]++_[A-Z_]++|[a-z-]++\\.[a-z-]++\\.[a-z.-]++"
+                    + "|(?i:authorization|bearer|x-[a-z-]++|(?:access|refresh|auth|id)?[_-]?token|api[_-]?key)");
 
-    private static final Pattern URL_PASSWORD = Pattern.compile("://[^\\s:/@]*+:[^\\s/@]++@|:thin:\\w++/[^\\s/@]++@");
+    /** The password of a URL, of an Oracle address, or of a data source name of Go. */
+    private static final Pattern URL_PASSWORD = Pattern.compile(
+            "(?:://[^\\s:/@]*+:|:thin:[\\w#$]++/|^[\\w.-]++:(?=[^\\s@]++@(?:tcp|unix)\\())([^\\s/@]++)@");
+    /** A setting inside a value: a parameter, an option, or a line of an embedded file. The groups are its name and its value. */
     private static final Pattern PARAMETER = Pattern.compile(
-            "(?i)(?:[?&;,\\s]|-D[\\w.]{0,60})(?:password|pwd|(?:client_?|app)?secret|(?:access_)?token|api_?key|accountkey"
-                    + "|sharedaccesskey)=[\"']?+[^\\s&;,\"'{<%$?:]");
+            "(?<![\\w.-])(?=[\\w.-]++(?:=| ?+=>?+ ?+[\"']|\" ?+: ?+\")|--[\\w.-]++ [^-]|(?<=\\n {0,16})[\\w.-]++: )"
+                    + "([\\w.-]++)\"?+ ?+(?:=>?+|:)?+ ?+[\"']?+(?=([^\\s&;,\"'?:][^\\s&;,\"']{0,99}+))");
+
+    private static final Pattern DEFAULT = Pattern.compile("(?<![$\\\\])\\$\\{([\\w.-]++):([^${}]++)}");
+    /** In a shell, <code>${A:-b}</code> has the default {@code b}, and <code>${A:?b}</code> has none. */
+    private static final Pattern SHELL_OPERATOR = Pattern.compile("(\\$\\{\\w++)(?:(:)[-=]|:\\?[^{}]*+)");
+
     private static final Pattern ISSUED = Pattern.compile(
-            "(?:sk-|[sr]k_(?:live|test)_|gh[pousr]_|github_pat_|glpat-"
+            "(?:sk-|[sr]k_(?:live|test)_|gh[pousr]_|github_pat_|glpat-|hf_|eyJ[\\w-]++\\.(?=eyJ)|(?:\\{bcrypt})?\\$2[aby]\\$\\d\\d\\$"
                     + "|xox[abp]-|AIza|attune_|(?:Bearer|Basic) |https://(?:hooks\\.slack\\.com/services|discord(?:app)?\\.com/api/webhooks"
                     + "|open\\.feishu\\.cn/open-apis/bot/v2/hook)/|https://qyapi\\.weixin\\.qq\\.com/cgi-bin/webhook/send\\?key=)([\\w/+=.-]{20,}+)");
     private static final Pattern PRIVATE_KEY = Pattern.compile("-----BEGIN [A-Z ]{0,20}PRIVATE KEY");
     private static final Pattern TOKEN_CHARACTERS = Pattern.compile("[!-~]++");
     private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
+    private static final Pattern BUNDLE = Pattern.compile("(?i)(?:^|/)(?:i18n|l10n|locales?|lang|translations)/"
+            + "|(?:messages?|labels|texts|strings|translations|i18n|bundle)(?:_[a-z_]++)?\\.properties$"
+            + "|(?:^|[/_])[a-z]{2}[_-](?-i:(?!DB|QA)[A-Z]{2})\\.\\w++$");
+    private static final Pattern VARIANT = Pattern.compile("(?s)flags[.\\[].+\\.variants\\.[^.]++");
+    private static final Pattern SCRIPT = Pattern.compile(
+            "(?i)\\.(?:mvel|groovy|gradle|drl|lua|[cm]?jsx?|tsx?|py|rb|php|java|kts?|scala|go|sql|tf)$");
+
     private CredentialRule() {}
 
-    /** Returns whether a value is a credential in plaintext. One with a placeholder is none, because encryption would disable that. */
-    public static boolean matches(String key, String value) {
-        if (value.isBlank()
-                || hasPlaceholder(value)
-                || value.contains(SecretSyntax.MASK)
-                || SecretMarks.isSecret(value)) return false;
-        String stripped = value.strip();
-        return (hasForm(stripped) || hasName(key, stripped))
-                && !STAND_IN.matcher(stripped).matches();
+    /**
+     * Returns whether the value of a key has a credential in plaintext, or is only partly encrypted.
+     *
+     * @param file the name of the file, which says whether it is a message bundle
+     */
+    public static boolean matches(String file, String key, String value) {
+        if (SecretMarks.isSecret(value)) return SecretValues.isPartlyEncrypted(value, true);
+        if (value.contains(SecretSyntax.MASK)) return false;
+        if (!SecretValues.hasPlaceholder(value)) return matchesLiteral(file, key, value);
+        String spring = SHELL_OPERATOR.matcher(value).replaceAll("$1$2");
+        return DEFAULT.matcher(spring).results().anyMatch(each -> matchesLiteral(file, each.group(1), each.group(2)))
+                || matchesLiteral(
+                        file,
+                        key,
+                        new Placeholders(name -> null).resolve(spring).text());
     }
 
-    private static boolean hasPlaceholder(String value) {
-        int start = value.indexOf("${");
-        return start >= 0 && value.indexOf('}', start) > 0;
+    /** Returns whether the rest of a line that starts with {@code NAME=} has a credential in plaintext. In a script, a literal has quotes. */
+    static boolean matchesLine(String file, String name, String rest) {
+        if (SecretMarks.isSecret(rest)) return SecretValues.isPartlyEncrypted(rest, false);
+        if (rest.startsWith("#")) return false;
+        boolean quoted = rest.startsWith("\"") || rest.startsWith("'");
+        int end = quoted ? rest.indexOf(rest.charAt(0), 1) : rest.indexOf(" #");
+        return (quoted || !SCRIPT.matcher(file).find())
+                && matches(file, name, end < 0 ? rest : rest.substring(quoted ? 1 : 0, end));
+    }
+
+    private static boolean matchesLiteral(String file, String key, String value) {
+        String stripped = value.strip();
+        return (hasName(key, stripped) && !isLabel(file, key, stripped))
+                || (hasForm(stripped) && !STAND_IN.matcher(stripped).matches());
+    }
+
+    /** Returns whether a key names a message or a flag's variant, and its value is no generated text. */
+    private static boolean isLabel(String file, String key, String value) {
+        return (BUNDLE.matcher(file).find() || VARIANT.matcher(key).matches()) && !isRandom(value);
     }
 
     /** Returns whether a text has a private key in PEM format. */
@@ -102,36 +143,49 @@ public final class CredentialRule {
         if (value.length() < RANDOM_LENGTH_MIN) return false;
         Matcher issued = ISSUED.matcher(value);
         return hasPrivateKey(value)
-                || (value.indexOf('@') > 0 && URL_PASSWORD.matcher(value).find())
-                || (value.indexOf('=') > 0 && PARAMETER.matcher(value).find())
-                || (issued.matches() && isRandom(issued.group(1)));
+                || (issued.matches() && isRandom(issued.group(1)))
+                || (value.indexOf('@') > 0
+                        && URL_PASSWORD.matcher(value).results().anyMatch(each -> isLiteral(each.group(1))))
+                || (hasStem(value)
+                        && PARAMETER.matcher(value).results().anyMatch(each -> hasName(each.group(1), each.group(2))));
     }
 
     private static boolean hasName(String key, String value) {
-        if (!hasStem(key.toLowerCase(Locale.ROOT))) return false;
+        if (value.isEmpty() || !hasStem(key)) return false;
         List<String> words = splitWords(key);
         int count = words.size();
         if (count == 0) return false;
         String last = words.get(count - 1);
         String name = String.join("", words.subList(Math.max(0, count - WORDS_COMPARED), count));
-        if (!HINT.matcher(name).find() && !isPassword(name, last) && !name.contains("credential")) return false;
+        boolean password =
+                PASSWORD_WORDS.contains(last) || PASSWORD_NAME.matcher(name).find();
+        if (!password && !HINT.matcher(name).find()) return false;
         if (PROPERTIES.contains(last)
                 || (count > 1 && QUALIFIERS.contains(words.get(count - 2)))
                 || (count > 2 && words.get(0).equals("logging") && words.get(1).equals("level"))
+                || !isLiteral(value)
                 || isOtherValue(value)) return false;
-        if (OTHER_SCRIPT.matcher(value).find())
-            return isPassword(name, last) && TYPED.matcher(value).matches();
-        if (isPassword(name, last)) return true;
-        return TOKEN_NAME.matcher(name).find() ? !SETTING.matcher(value).matches() : isRandom(value);
+        if (password) return true;
+        if (words.contains("claim")
+                || words.subList(1, count).contains("template")
+                || TEXT.matcher(value).find()
+                || SETTING.matcher(value).matches()) return false;
+        return TOKEN_NAME.matcher(name).find() || isRandom(value);
     }
 
-    private static boolean hasStem(String key) {
-        for (String each : STEMS) if (key.contains(each)) return true;
+    private static boolean hasStem(String text) {
+        String lower = text.toLowerCase(Locale.ROOT);
+        for (String each : STEMS) if (lower.contains(each)) return true;
         return false;
     }
 
-    private static boolean isPassword(String name, String lastWord) {
-        return PASSWORD_WORDS.contains(lastWord) || PASSWORD_NAME.matcher(name).find();
+    /** Returns whether a value is used as it is written, and not replaced by a tool or a person. */
+    private static boolean isLiteral(String value) {
+        return !SecretValues.hasPlaceholder(value)
+                && !STAND_IN.matcher(value).matches()
+                && !(BLANK.matcher(value).find()
+                        && WORDS.matcher(value).matches()
+                        && (!isRandom(value) || value.contains("xxxx")));
     }
 
     private static boolean isOtherValue(String value) {
@@ -139,8 +193,11 @@ public final class CredentialRule {
                 || LOCATION.matcher(value).matches()
                 || FILE_NAME.matcher(value).find()
                 || (PATH.matcher(value).matches() && !isRandom(value))
-                || TEXT.matcher(value).find()
                 || value.startsWith("-----BEGIN");
+    }
+
+    private static Set<String> toSet(String words) {
+        return Set.of(words.split(" ", -1));
     }
 
     /** Returns the words of a key in lower case, without its digits and indexes. */

@@ -12,18 +12,22 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds the values of a content that {@link CredentialRule} takes for credentials. A comment {@code attune:plaintext KEY} exempts a key. */
+/** Finds the values of a content that {@link CredentialRule} takes for credentials, and those that are only partly encrypted. A comment {@code attune:plaintext KEY} exempts a key. */
 public final class Credentials {
     /** The word of the comment that declares the value of a key public. */
     public static final String PUBLIC = "attune:plaintext";
 
     private static final Pattern DECLARATION = Pattern.compile(PUBLIC + "[ \\t]++(\\S++)");
+    private static final List<String> PAIR_NAMES = List.of(".name", ".key", "@name", "@key");
     // These are written in any format without escapes.
     private static final String HIDDEN = "{sealed:hidden}";
     private static final String HIDDEN_NEW = "{sealed:new}";
@@ -34,14 +38,31 @@ public final class Credentials {
     public static Set<NamedValue> find(Document content) {
         Set<NamedValue> found = new LinkedHashSet<>();
         if (isPrivateKey(content)) found.add(new NamedValue(content.file(), content.text()));
-        else
-            for (NamedValue each : NamedValue.list(content))
-                if (!each.isSecret()
-                        && CredentialRule.matches(
-                                each.key(), content.keys() == null ? unquote(each.value()) : each.value()))
-                    found.add(each);
+        else if (content.keys() == null) {
+            if (content.format() != Format.BINARY)
+                for (NamedValue each : NamedValue.listLines(content))
+                    if (CredentialRule.matchesLine(content.file(), each.key(), each.value())) found.add(each);
+        } else
+            for (var part : content.documents())
+                part.keys().forEach((key, value) -> {
+                    if (CredentialRule.matches(content.file(), key, value)
+                            || findPairName(part.keys(), key)
+                                    .filter(name -> CredentialRule.matches(content.file(), name, value))
+                                    .isPresent()) found.add(new NamedValue(key, value));
+                });
         removePublic(content, found);
         return found;
+    }
+
+    /** Returns the name that stands beside a value, as in {@code {name: DB_PASSWORD, value: x}} or {@code <entry key="password">x</entry>}. */
+    private static Optional<String> findPairName(Map<String, String> keys, String key) {
+        boolean element = key.endsWith("]") || key.endsWith("entry") || key.endsWith("property");
+        if (!element && !key.endsWith("value")) return Optional.empty();
+        String parent = element ? key : key.substring(0, Math.max(0, key.length() - ".value".length()));
+        return PAIR_NAMES.stream()
+                .map(name -> keys.get(parent + name))
+                .filter(Objects::nonNull)
+                .findFirst();
     }
 
     private static void removePublic(Document content, Collection<NamedValue> found) {
@@ -65,7 +86,7 @@ public final class Credentials {
             Map<String, MatchResult> last = new LinkedHashMap<>();
             NamedValue.LINE.matcher(text).results().forEach(line -> {
                 MatchResult earlier = last.put(line.group(2), line);
-                if (earlier != null && CredentialRule.matches(earlier.group(2), earlier.group(3)))
+                if (earlier != null && CredentialRule.matches(content.file(), earlier.group(2), earlier.group(3)))
                     found.put(part.start() + earlier.start(3), new NamedValue(earlier.group(2), earlier.group(3)));
             });
         }
@@ -97,19 +118,24 @@ public final class Credentials {
                 && !SecretMarks.isSecret(content.text());
     }
 
-    /** Returns the value in the rest of a line. */
-    private static String unquote(String rest) {
-        if (rest.startsWith("#")) return "";
-        boolean quoted = rest.startsWith("\"") || rest.startsWith("'");
-        int end = quoted ? rest.indexOf(rest.charAt(0), 1) : rest.indexOf(" #");
-        return end < 0 ? rest : rest.substring(quoted ? 1 : 0, end);
-    }
-
-    /** Returns the content with a mark before each of these values, which may be a result of {@link #find}. */
-    public static Bytes mark(Document content, Set<NamedValue> selected) {
-        return selected.contains(new NamedValue(content.file(), content.text()))
-                ? SecretMarks.markWholeFile(content.bytes(), false)
-                : NamedValue.replace(content, selected, each -> SecretSyntax.MARK + each.value());
+    /**
+     * Returns the content with a mark before each of these values, which may be a result of {@link #find}.
+     *
+     * @param encrypt encrypts the texts of a value that a mark cannot cover, because it has ciphertexts or placeholders
+     */
+    public static Bytes mark(Document content, Set<NamedValue> selected, UnaryOperator<String> encrypt) {
+        if (selected.contains(new NamedValue(content.file(), content.text())))
+            return SecretMarks.markWholeFile(content.bytes(), false);
+        boolean hasKeys = content.keys() != null;
+        return NamedValue.replace(
+                content,
+                selected,
+                each -> each.isSecret()
+                                || (hasKeys
+                                        && !SecretSyntax.isLiteral(each.value())
+                                        && SecretValues.hasPlaceholder(each.value()))
+                        ? SecretValues.encrypt(each.value(), hasKeys, encrypt)
+                        : SecretSyntax.MARK + each.value());
     }
 
     /** The two sides of a diff, with masks in place of their credentials. Encrypted values stay as they are. */

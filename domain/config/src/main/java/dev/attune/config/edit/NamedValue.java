@@ -6,16 +6,20 @@ import dev.attune.config.format.Format;
 import dev.attune.model.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A value of a content under its key, in any profile. In plain text, it is the rest of a line that starts with {@code NAME=} or {@code NAME:}. */
 public record NamedValue(String key, String value) {
-    static final Pattern LINE =
-            Pattern.compile("(?m)^([ \\t]*+(?:export[ \\t]++)?([A-Za-z_][\\w.-]*+)[ \\t]*+[=:][ \\t]*+)(.*+)$");
+    private static final String ASSIGNMENT = "[ \\t]*+(?:export[ \\t]++)?([A-Za-z_][\\w.-]*+)[ \\t]*+[=:][ \\t]*+";
+    static final Pattern LINE = Pattern.compile("(?m)^(" + ASSIGNMENT + ")(.*+)$");
+    /** Also matches another line from its first ciphertext on, without a name. */
+    private static final Pattern LINE_OR_SECRET = Pattern.compile("(?m)^(" + ASSIGNMENT + "|.*?(?=\\{sealed:))(.*+)$");
+
     private static final Pattern INDEX = Pattern.compile("\\[\\d++]");
 
     public static List<NamedValue> list(Document content) {
@@ -30,17 +34,29 @@ public record NamedValue(String key, String value) {
         return values;
     }
 
+    /** Returns the values of a file without keys, and the secrets of its other lines under the name of the file. */
+    static List<NamedValue> listLines(Document content) {
+        return LINE_OR_SECRET
+                .matcher(content.text())
+                .results()
+                .map(line -> toValue(content, line))
+                .toList();
+    }
+
+    private static NamedValue toValue(Document content, MatchResult line) {
+        return new NamedValue(Objects.requireNonNullElse(line.group(2), content.file()), line.group(3));
+    }
+
     /** Returns the content with the result of a function in place of each of these values. */
     public static Bytes replace(Document content, Set<NamedValue> selected, Function<NamedValue, String> change) {
-        BinaryOperator<String> replace = (key, value) -> {
-            NamedValue each = new NamedValue(key, value);
-            return selected.contains(each) ? change.apply(each) : value;
-        };
-        if (content.keys() != null) return KeyEdits.mapped(content, replace);
+        Function<NamedValue, String> replace = each -> selected.contains(each) ? change.apply(each) : each.value();
+        if (content.keys() != null)
+            return KeyEdits.mapped(content, (key, value) -> replace.apply(new NamedValue(key, value)));
         return Documents.read(content.bytes())
-                .encoded(LINE.matcher(content.text())
+                .encoded(LINE_OR_SECRET
+                        .matcher(content.text())
                         .replaceAll(line ->
-                                Matcher.quoteReplacement(line.group(1) + replace.apply(line.group(2), line.group(3)))));
+                                Matcher.quoteReplacement(line.group(1) + replace.apply(toValue(content, line)))));
     }
 
     public boolean isSecret() {
@@ -63,6 +79,11 @@ public record NamedValue(String key, String value) {
     /** Returns the {@link #field} of the key's last name. */
     public String lastName() {
         return new NamedValue(key.substring(key.lastIndexOf('.') + 1), value).field();
+    }
+
+    /** Returns whether the value belongs to a pair of a name and a value in a list, so that its key says nothing about it. */
+    public boolean isPairValue() {
+        return isInList() && lastName().equals("value");
     }
 
     /** Returns whether the value is, or belongs to, an element of a list. */

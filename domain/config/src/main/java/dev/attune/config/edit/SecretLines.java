@@ -78,7 +78,7 @@ final class SecretLines {
             if (prefix.length() > lengthMax) break;
             String value = line.substring(words.end());
             if (prefixes.contains(prefix)
-                    && SecretSyntax.isLiteral(value)
+                    && (SecretSyntax.isLiteral(value) || CredentialRule.matchesLine("", toName(prefix), value))
                     && !SECRET.matcher(line).find()) return line.substring(0, words.end()) + SecretSyntax.MARK + value;
         }
         return line;

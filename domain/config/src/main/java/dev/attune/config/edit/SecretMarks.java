@@ -154,7 +154,7 @@ public final class SecretMarks {
                 .orElse(edit);
     }
 
-    /** Applies an edit, and marks the new value when the value that it replaces or overrides is a secret. */
+    /** Applies an edit, and marks the new value when the value that it replaces or overrides is a secret. A mark would disable placeholders, so their values get none. */
     public static Document applyKeepingSecret(Document file, KeyEdit given) {
         KeyEdit edit = respell(file, given);
         String value = edit.value();
@@ -169,7 +169,7 @@ public final class SecretMarks {
                     "is a list with secrets, and the new list marks none (expected: " + MARK + " before each secret)");
         boolean mark = KeyEdits.get(file, edit.key(), edit.profile())
                 .or(() -> KeyEdits.get(file, edit.key(), null))
-                .filter(SecretMarks::isSecret)
+                .filter(replaced -> isSecret(replaced) && !SecretValues.meansPlaceholders(value, replaced))
                 .isPresent();
         return KeyEdits.apply(file, mark ? new KeyEdit(edit.key(), MARK + value, null, edit.profile()) : edit);
     }
@@ -224,7 +224,7 @@ public final class SecretMarks {
         try {
             return KeyEdits.mapped(earlier, new SecretPositions(current, earlier)::mark);
         } catch (AttuneException e) {
-            // The earlier value was a placeholder.
+            // The earlier value was a placeholder in a list.
             if (e.code() != ErrorCode.FAILED_PRECONDITION) throw e;
             return earlier.bytes();
         }

@@ -7,9 +7,9 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Digests;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -32,12 +32,11 @@ final class SecretPositions {
     private final Outline before;
     private final Outline after;
 
-    // Both map to the plaintext that precedes the secret in its value.
+    /** The secrets that are replaced where they were. */
     private final Map<Position, String> unmoved = new TreeMap<>();
-    private final Map<String, NavigableSet<String>> movedFields = new TreeMap<>();
 
-    private final Map<Map.Entry<String, String>, String> prefixesByKeyAndValue =
-            new TreeMap<>(Map.Entry.<String, String>comparingByKey().thenComparing(Map.Entry.comparingByValue()));
+    private final Set<String> movedFields = new TreeSet<>();
+    private final Set<NamedValue> selected = new HashSet<>();
 
     SecretPositions(Document old, Document replacement) {
         Set<String> fields = new TreeSet<>();
@@ -54,59 +53,34 @@ final class SecretPositions {
 
     /** Returns a value of the replacement, with a mark if it may be a secret. */
     String mark(String key, String value) {
-        String prefix = prefixesByKeyAndValue.get(Map.entry(key, value));
-        if (prefix == null) return value;
-        int start = findSecretStart(prefix, value);
-
-        String secret = value.substring(start);
-        return RESOLVED_LATER.matcher(secret).find() ? value : value.substring(0, start) + SecretSyntax.MARK + secret;
-    }
-
-    /** A prefix with a placeholder stays plaintext, because an encrypted placeholder is not resolved. */
-    private static int findSecretStart(String prefix, String value) {
-        return prefix.contains("${") && value.startsWith(prefix) ? prefix.length() : 0;
+        return selected.contains(new NamedValue(key, value)) ? SecretSyntax.MARK + value : value;
     }
 
     private void locateSecret(Position position, String secret) {
         String field = position.toField();
         if (after.count(field, secret) >= before.count(field, secret)) return;
-        String prefix = secret.substring(0, Math.max(0, secret.indexOf(SecretSyntax.ENCRYPTED_START)));
         String next = after.values.get(position);
         boolean sameSize = Objects.equals(before.fieldSizes.get(field), after.fieldSizes.get(field));
         boolean inList = !field.equals(position.key);
         boolean samePlace = next != null
                 && !isOldValue(field, next)
                 && (!inList || (sameSize && before.isSameElement(position, after)));
-        if (samePlace) unmoved.put(position, prefix);
-        if (!samePlace || !sameSize)
-            movedFields.computeIfAbsent(field, none -> new TreeSet<>()).add(prefix);
+        if (samePlace) unmoved.put(position, secret);
+        if (!samePlace || !sameSize) movedFields.add(field);
     }
 
+    /** A value with placeholders gets no mark, which would disable them. {@link SecretValues} encrypts the text around them. */
     private void selectValue(Position position, String value) {
         if (SecretMarks.isSecret(value)) return;
         String field = position.toField();
-        String prefix = unmoved.get(position);
-        // A placeholder with a default is more likely meant as one than as a password.
-        if (prefix != null
-                && PLACEHOLDER.matcher(value).matches()
-                && !RESOLVED_LATER.matcher(value).find())
-            throw new AttuneException(
-                    ErrorCode.FAILED_PRECONDITION,
-                    position.key + ": is a secret, and encryption would disable its placeholder (expected: "
-                            + SecretSyntax.MARK
-                            + " before each secret; attune put --plaintext replaces the file as it is)");
-        NavigableSet<String> movedPrefixes = movedFields.get(field);
-        if (prefix == null && movedPrefixes != null && !TRIVIAL_VALUES.contains(value) && !isOldValue(field, value)) {
-            prefix = Objects.requireNonNullElse(movedPrefixes.floor(value), "");
-            String rest = value.substring(findSecretStart(prefix, value));
-            if (PLACEHOLDER.matcher(rest).find()
-                    && !RESOLVED_LATER.matcher(rest).find()) {
+        String replaced = unmoved.get(position);
+        if (replaced != null) {
+            if (!SecretValues.meansPlaceholders(value, replaced)) selected.add(new NamedValue(position.key, value));
+        } else if (movedFields.contains(field) && !TRIVIAL_VALUES.contains(value) && !isOldValue(field, value)) {
+            if (!PLACEHOLDER.matcher(value).find()) selected.add(new NamedValue(position.key, value));
+            else if (!RESOLVED_LATER.matcher(value).find() && !CredentialRule.matches("", position.key, value))
                 requireMarks(position);
-                return;
-            }
         }
-
-        if (prefix != null) prefixesByKeyAndValue.put(Map.entry(position.key, value), prefix);
     }
 
     /** An additional occurrence of an old value may be a secret that equals it. */

@@ -7,9 +7,12 @@ import dev.attune.config.format.Format;
 import dev.attune.config.format.ParseLimits;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.Bytes;
+import dev.attune.model.config.Placeholders;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +49,26 @@ final class CredentialsTest {
                 "url=redis://:pw@cache:6379",
                 "url=jdbc:postgresql://db/orders?user=ann&password=pw",
                 "sasl.jaas.config=PlainLoginModule required username=\"a\" password=\"b\";",
-                "headers.x=Bearer 3f9a1c7e5b2d4f603f9a1c7e"
+                "headers.x=Bearer 3f9a1c7e5b2d4f603f9a1c7e",
+                "password=${DB_PASSWORD:root}",
+                "password=${A:${B:root}}",
+                "login=${DB_PASSWORD:-root}",
+                "password=Correct horse battery",
+                "password=Password",
+                "password=yourStrong(!)Password",
+                "password=<k3Jd8",
+                "basic.auth.user.info=app:Plum4tree9",
+                "db.connection=Password=Plum4tree9;User ID=app;Server=db.example",
+                "db.dsn=app:Plum4tree9@tcp(db.example:3306)/shop",
+                "db.url=jdbc:oracle:thin:c##app/Plum4tree9@db.example:1521/shop",
+                "job.args=--spring.redis.password=Plum4tree9",
+                "command=redis-server --requirepass Plum4tree9",
+                "jaas=org.example.LoginModule required username = \"app\" password = \"Plum4tree9\";",
+                "embedded={\"user\": \"app\", \"password\": \"Plum4tree9\"}",
+                "embedded=db:\n  password: Plum4tree9\n",
+                "db.url=postgres://app:Plum4tree9@${DB_HOST}/shop",
+                "flags.pay.variants.live.apiKey=demo",
+                "name=public{sealed:1.k.app~AA}"
             })
     void credential_matches(String line) {
         assertThat(matches(line)).isTrue();
@@ -57,7 +79,25 @@ final class CredentialsTest {
             strings = {
                 "password=",
                 "password=${DB_PASSWORD}",
-                "password=${DB_PASSWORD:root}",
+                "password=${DB_PASSWORD:}",
+                "password=${DB_PASSWORD:-}",
+                "password=${DB_PASSWORD:?set it first}",
+                "password=${DB_PASSWORD:changeme}",
+                "password=${DB_PASSWORD:{sealed:1.k.app~AA}}",
+                "password=your-password",
+                "api-key=sk-xxxx",
+                "client-secret=CLIENT_SECRET",
+                "price-per-token=0.00002",
+                "input.token=1.5e-6",
+                "pad_token=[PAD]",
+                "eos_token=<|endoftext|>",
+                "role.get-api-key=PARTNER_MANAGER,ADMIN",
+                "claim.session-token=session_token",
+                "secret.request-time=2018-12-10T06:12:52.994Z",
+                "password.pattern=^(?=.*[0-9]).{8,20}[a-zA-Z0-9]{1,2}$",
+                "flags.sign-in.variants.password=password",
+                "url=postgres://${USER}:${PASSWORD}@${HOST:db}/shop",
+                "query=select 1 from users u where u.password = ? and token=:token",
                 "password=@db.password@",
                 "password={cipher}3f9a1c7e5b2d4f60",
                 "password=ENC(3f9a1c7e5b2d4f60)",
@@ -68,10 +108,6 @@ final class CredentialsTest {
                 "private-key=classpath:app.key",
                 "mail.reset-password=reset-template",
                 "show-password=true",
-                "login.password=Password",
-                "errors.password=Enter your password",
-                "login.password=密码",
-                "login.password=至少 8 位密码",
                 "logging.level.com.example.token=DEBUG",
                 "jwt.access-token=30m",
                 "jwt.token=Authorization",
@@ -88,6 +124,60 @@ final class CredentialsTest {
         assertThat(matches(line)).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Password", "Kennwort", "Enter your password", "密码", "至少 8 位密码"})
+    void labelOfAMessageBundle_doesNotMatch(String label) {
+        assertThat(List.of("messages_de.properties", "ValidationMessages.properties", "i18n/login.yaml", "zh-CN.json"))
+                .noneMatch(file -> CredentialRule.matches(file, "login.password", label))
+                .allMatch(file -> CredentialRule.matches(file, "mail.password", "3f9a1c7e5b2d4f60"));
+        assertThat(List.of("messages-service.yml", "application_qa.properties"))
+                .allMatch(file -> CredentialRule.matches(file, "login.password", "Kennwort"));
+    }
+
+    @Test
+    void script_hasCredentialsOnlyInQuotes() {
+        assertThat(mark("rules.mvel", "pwd = name.substring(0, 4);\ntoken = next()\npassword = 'a';\n"))
+                .isEqualTo("pwd = name.substring(0, 4);\ntoken = next()\npassword = {secret}'a';\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<r><property name='password' value='pw'/><property name='user' value='ann'/></r>",
+                "<r><property name='password' value='pw'/></r>",
+                "<r><entry key='db.password'>pw</entry><entry key='user'>ann</entry></r>",
+                "<r><property><name>db.password</name><value>pw</value></property></r>"
+            })
+    void valueBesideAPasswordsName_isFound(String content) {
+        assertThat(Credentials.find(read("a.xml", content)))
+                .extracting(NamedValue::value)
+                .containsExactly("pw");
+    }
+
+    @Test
+    void anyValue_isTheSameAfterItsDecryption_andIsResolvedInTheSameWay() {
+        List<String> pieces = List.of("${", "}", "{", ":", "$", "\\", "a", "b", "Zq");
+        for (int i = 0; i < 20_000; i++) {
+            String value = random.ints(random.nextInt(10), 0, pieces.size())
+                    .mapToObj(pieces::get)
+                    .collect(Collectors.joining("", "${a:", "}"));
+            Map<String, String> plaintexts = new HashMap<>();
+
+            String encrypted = SecretValues.encrypt(value, true, text -> {
+                String ciphertext = "{sealed:1.k.app~" + plaintexts.size() + "}";
+                plaintexts.put(ciphertext, Placeholders.ofText(text));
+                return ciphertext;
+            });
+
+            assertThat(Placeholders.filled(encrypted, plaintexts))
+                    .as("seed %d", SEED)
+                    .isEqualTo(value);
+            assertThat(SecretValues.isPartlyEncrypted(encrypted, true))
+                    .as(value)
+                    .isFalse();
+        }
+    }
+
     @Test
     void anySpellingOfAKey_givesTheSameAnswer() {
         List<String> words = List.of("db", "api", "key", "secret", "password", "token", "reset", "length", "id");
@@ -102,8 +192,8 @@ final class CredentialsTest {
 
             assertThat(List.of(String.join("-", key), String.join("_", key).toUpperCase(Locale.ROOT), camel))
                     .as("seed %d, %s", SEED, value)
-                    .allMatch(each -> CredentialRule.matches(each, value)
-                            == CredentialRule.matches(String.join(".", key), value));
+                    .allMatch(each -> CredentialRule.matches("a.yaml", each, value)
+                            == CredentialRule.matches("a.yaml", String.join(".", key), value));
         }
     }
 
@@ -120,8 +210,10 @@ final class CredentialsTest {
             Document content = KeyEdits.apply(read(file, start), KeyEdit.set("password", password));
             List<String> encrypted = new ArrayList<>();
 
-            Document stored =
-                    SecretMarks.encrypt(file, Credentials.mark(content, Credentials.find(content)), plaintext -> {
+            Document stored = SecretMarks.encrypt(
+                    file,
+                    Credentials.mark(content, Credentials.find(content), part -> "{sealed:1.k.app~AA}"),
+                    plaintext -> {
                         encrypted.add(plaintext);
                         return "{sealed:1.k.app~AA}";
                     });
@@ -180,24 +272,45 @@ final class CredentialsTest {
     /** A quadratic rule would need hours. */
     @ParameterizedTest
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    @ValueSource(strings = {"a", "1", "://a:", ":thin:a", "-D", " password=", "-----BEGIN ", "aB", "<", "/", "Aa"})
+    @ValueSource(
+            strings = {
+                "a",
+                "1",
+                "://a:",
+                ":thin:a",
+                "-D",
+                " password=",
+                "-----BEGIN ",
+                "aB",
+                "<",
+                "/",
+                "Aa",
+                "a=",
+                "key=",
+                "${a:",
+                "\n a: ",
+                "xx_",
+                "a,"
+            })
     @Tag("full")
     void hugeKeyAndValue_takeLinearTime(String piece) {
         String huge = piece.repeat(500_000 / piece.length());
 
-        assertThat(CredentialRule.matches(huge + ".size", "x@=" + huge.replace("password", "passport")))
+        assertThat(CredentialRule.matches("a.yaml", huge + ".size", "x@=" + huge.replace("password", "passport")))
                 .isFalse();
-        assertThat(CredentialRule.matches(huge + ".password", "x@=" + huge)).isTrue();
+        assertThat(CredentialRule.matches("a.yaml", huge + ".password", "x@=" + huge))
+                .isTrue();
     }
 
     private static boolean matches(String line) {
         String[] pair = line.split("=", 2);
-        return CredentialRule.matches(pair[0], pair[1]);
+        return CredentialRule.matches("a.yaml", pair[0], pair[1]);
     }
 
     private static String mark(String file, String text) {
         Document content = read(file, text);
-        return Credentials.mark(content, Credentials.find(content)).toUtf8();
+        return Credentials.mark(content, Credentials.find(content), part -> "{sealed:1.k.app~AA}")
+                .toUtf8();
     }
 
     private static Document read(String file, String text) {

@@ -44,7 +44,7 @@ final class SecretPositionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"hunter${x}2", "hunter$${x}2", "hunter${x}", "${PW:hunter}", "db://u:hunter@${a:${b}}/x"})
+    @ValueSource(strings = {"hunter${x}2", "hunter$${x}2", "hunter${x}", "${X:hunter}", "db://hunter@${a:${b}}/x"})
     void possibleSecretWithAPlaceholder_isRefused(String value) {
         assertThatThrownBy(() -> replace("[S]", "[new, '" + value + "']"))
                 .hasMessageContainingAll("u[1]", "{secret}")
@@ -57,11 +57,8 @@ final class SecretPositionsTest {
     }
 
     @Test
-    void movedSecrets_keepThePlaceholdersThatPrecededThem() {
-        String secret = toContent("S").toUtf8().substring("u: '".length());
-
-        assertThat(replace("['${a}=" + secret + ", '${b}=" + secret + "]", "[x, '${b}=pw', '${a}=pw']"))
-                .contains("${a}={secret}pw", "${b}={secret}pw");
+    void evidentCredentialWithAPlaceholder_isLeftToTheRule() {
+        assertThat(replace("[S]", "['db://u:hunter@${host}/x']")).isEqualTo("u: ['db://u:hunter@${host}/x']");
     }
 
     @Test

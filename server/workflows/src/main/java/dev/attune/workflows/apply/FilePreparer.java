@@ -559,7 +559,8 @@ final class FilePreparer {
         return NamedValue.list(current).stream()
                 .filter(each -> each.isSecret() && (name + " (").startsWith(each.key() + " ("))
                 .map(each -> stored.managed.secrets().contains(ManagedFile.fingerprint(each.value()))
-                        && CredentialRule.matches(each.key(), secrets.reveal(stored.file, each.value(), null)))
+                        && CredentialRule.matches(
+                                current.file(), each.key(), secrets.reveal(stored.file, each.value(), null)))
                 .reduce(Boolean::logicalAnd)
                 .orElse(false);
     }

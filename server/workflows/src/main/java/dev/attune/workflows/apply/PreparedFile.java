@@ -300,7 +300,9 @@ record PreparedFile(
     /** A source need not mark what is encrypted anyway. */
     private static Document markCredentials(Document given) {
         Set<NamedValue> credentials = Credentials.find(given);
-        return credentials.isEmpty() ? given : given.withContent(Credentials.mark(given, credentials));
+        return credentials.isEmpty()
+                ? given
+                : given.withContent(Credentials.mark(given, credentials, text -> SecretSyntax.MARK));
     }
 
     private Document parseStored(Bytes version) {

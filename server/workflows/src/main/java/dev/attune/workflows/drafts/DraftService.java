@@ -116,8 +116,9 @@ public final class DraftService {
         keys.addAll(
                 KeyDiff.betweenProfiles(file.file(), format, before.release().text(), content, NodeLimits.parsing()));
         FlagDiff flags = new FlagDiff(file.file(), before.release().text(), content, NodeLimits.parsing());
-        return new DraftDiffResponse(FileJson.changedKeys(
-                flags.summarize(keys).stream().map(Secrets::maskValues).toList()));
+        return new DraftDiffResponse(FileJson.changedKeys(flags.summarize(keys).stream()
+                .map(key -> Secrets.maskValues(file.file(), key))
+                .toList()));
     }
 
     /** Edits the flags in a content, and describes them. */

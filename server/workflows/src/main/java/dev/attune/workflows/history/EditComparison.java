@@ -75,7 +75,7 @@ final class EditComparison {
                 edit.rule(),
                 changed.map(all -> all.stream()
                                 .limit(KEYS_MAX)
-                                .map(EditComparison::show)
+                                .map(each -> show(file.file(), each))
                                 .toList())
                         .orElse(null),
                 count > KEYS_MAX ? count - KEYS_MAX : null));
@@ -106,18 +106,19 @@ final class EditComparison {
     }
 
     /** A value that becomes a secret is masked on both sides, because it may be the same. */
-    private static DiffResponse.Key show(KeyDiff.Entry entry) {
+    private static DiffResponse.Key show(String file, KeyDiff.Entry entry) {
         boolean secret = entry.after() != null && entry.after().contains(SecretSyntax.ENCRYPTED_START);
-        KeyDiff.Entry shown = entry.mapValues(value ->
-                secret && !value.contains(SecretSyntax.ENCRYPTED_START) ? SecretSyntax.MASK : mask(entry.key(), value));
+        KeyDiff.Entry shown = entry.mapValues(value -> secret && !value.contains(SecretSyntax.ENCRYPTED_START)
+                ? SecretSyntax.MASK
+                : mask(file, entry.key(), value));
         return new DiffResponse.Key(
                 Excerpts.truncate(shown.key(), TEXT_LENGTH_MAX), shown.before(), shown.after(), shown.profile());
     }
 
-    private static String mask(String key, String value) {
+    private static String mask(String file, String key, String value) {
         return SecretSyntax.hasUnset(value)
                 ? "(not set)"
-                : Excerpts.truncate(Secrets.mask(key, value), TEXT_LENGTH_MAX);
+                : Excerpts.truncate(Secrets.mask(file, key, value), TEXT_LENGTH_MAX);
     }
 
     /** Returns the changed keys; empty if they are not known. */

@@ -276,8 +276,10 @@ final class FileComparison {
         return reason == null ? null : reason.word();
     }
 
-    private static @Nullable String mask(String key, KeyOutline.@Nullable Entry entry) {
-        return entry == null ? null : Secrets.mask(key, entry.value().isEmpty() ? entry.literal() : entry.value());
+    private @Nullable String mask(String key, KeyOutline.@Nullable Entry entry) {
+        return entry == null
+                ? null
+                : Secrets.mask(source.file().file(), key, entry.value().isEmpty() ? entry.literal() : entry.value());
     }
 
     private static boolean isSecret(KeyOutline.@Nullable Entry entry) {

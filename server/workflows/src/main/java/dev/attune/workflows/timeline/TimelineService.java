@@ -183,7 +183,9 @@ public final class TimelineService {
                     text,
                     positiveOrNull(event.release()),
                     after == null ? null : event.state().word(),
-                    FileJson.changedKeys(keys.stream().map(Secrets::maskValues).toList()),
+                    FileJson.changedKeys(keys.stream()
+                            .map(key -> Secrets.maskValues(file.file(), key))
+                            .toList()),
                     toOrigin(event, after));
             if (!gap || event.state() != State.RELEASED) return List.of(entry);
             return List.of(

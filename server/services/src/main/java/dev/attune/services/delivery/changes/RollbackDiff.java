@@ -95,7 +95,7 @@ final class RollbackDiff {
                 then.release,
                 keys.stream()
                         .limit(shown)
-                        .map(each -> Secrets.maskValues(each).mapValues(RollbackDiff::show))
+                        .map(each -> Secrets.maskValues(file.file(), each).mapValues(RollbackDiff::show))
                         .map(each -> new DiffResponse.Key(show(each.key()), each.before(), each.after(), null))
                         .toList(),
                 lines.stream()

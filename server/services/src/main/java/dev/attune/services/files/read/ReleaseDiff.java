@@ -60,8 +60,8 @@ public record ReleaseDiff(
         keys.addAll(KeyDiff.betweenProfiles(
                 file, after.format(), older, after.release().text(), NodeLimits.parsing()));
         keys = new FlagDiff(file, older, after.release().text(), NodeLimits.parsing()).summarize(keys);
-        keys.replaceAll(
-                each -> each.mapValues(value -> CredentialRule.matches(each.key(), value) ? SecretSyntax.MASK : value));
+        keys.replaceAll(each ->
+                each.mapValues(value -> CredentialRule.matches(file, each.key(), value) ? SecretSyntax.MASK : value));
         return keys;
     }
 

@@ -1,6 +1,8 @@
 package dev.attune.services.files.secrets;
 
 import dev.attune.config.diff.ProfileKeys;
+import dev.attune.config.edit.KeyEdits;
+import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.AttuneException;
@@ -9,6 +11,7 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.base.memory.NodeLimits;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,15 +22,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * A content from another environment, from which the values of its secrets are left out. Such a secret keeps the value that the target has, and
- * is empty otherwise. This decrypts nothing, so it needs no permission.
+ * is empty otherwise. A placeholder only loses its secret default. This reveals nothing, so it needs no permission.
  *
  * @param unset the encrypted empty values, by the names of their secrets
  * @param copied the names of the secrets that are still those of the other environment, for {@link Secrets#reencryptFrom}
  */
 public record SecretTransfer(Bytes content, Map<String, String> unset, List<String> copied) {
+    private static final Pattern DEFAULT = Pattern.compile(":" + Secrets.ADJACENT.pattern() + "}");
+
     /**
      * Prepares a content for a file.
      *
@@ -41,28 +49,52 @@ public record SecretTransfer(Bytes content, Map<String, String> unset, List<Stri
         Set<String> present = new HashSet<>(Secrets.tokens(TextFile.shown(current)));
         Map<String, String> own = new HashMap<>();
         Set<String> ambiguous = new HashSet<>();
-        nameSecrets(file, format, current).forEach((secret, name) -> {
-            if (own.put(name, secret) != null) ambiguous.add(name);
-        });
+        Map<String, String> ownNames = nameSecrets(file, format, current);
+        for (String value : listValues(file, format, current))
+            for (String secret : Secrets.tokens(value)) {
+                String name = ownNames.getOrDefault(secret, file.file());
+                if (!own.computeIfAbsent(name, absent -> value).equals(value)) ambiguous.add(name);
+            }
         Map<String, String> unset = new TreeMap<>();
         Set<String> copied = new TreeSet<>();
-        Bytes result = secrets.replaceForeign(file, content, secret -> {
-            String name = names.getOrDefault(secret, file.file());
-            if (present.contains(secret)) return secret;
-            if (copies.test(secret)) {
+        UnaryOperator<String> transfer = value -> {
+            List<String> foreign = Secrets.tokens(value).stream()
+                    .filter(each -> !present.contains(each) && secrets.isForeign(file, each))
+                    .toList();
+            if (foreign.isEmpty()) return value;
+            String name = names.getOrDefault(foreign.getFirst(), file.file());
+            if (foreign.stream().allMatch(copies)) {
                 copied.add(name);
-                return secret;
+                return value;
             }
             if (ambiguous.contains(name))
                 throw new AttuneException(
                         ErrorCode.FAILED_PRECONDITION,
                         "Several secrets have the name " + name
                                 + ", so their values cannot be kept (expected: edit the file)");
-            return own.containsKey(name)
-                    ? own.get(name)
+            if (own.containsKey(name)) return own.get(name);
+            String withoutDefault = DEFAULT.matcher(value).replaceAll("}");
+            return Secrets.tokens(withoutDefault).isEmpty()
+                    ? withoutDefault
                     : unset.computeIfAbsent(name, absent -> secrets.sealed(file, ""));
-        });
+        };
+        Bytes values = KeyEdits.mapped(
+                Document.storedOrBinary(file.file(), format, content, NodeLimits.parsing()),
+                (key, value) -> transfer.apply(value));
+        // This finds the secrets of comments, and of a file without keys.
+        Bytes result = Secrets.rewrite(values, Secrets.ADJACENT, each -> transfer.apply(each.group()));
         return new SecretTransfer(result, unset, List.copyOf(copied));
+    }
+
+    /** Returns the values of a content's keys, or else the secrets of its lines. */
+    private static Collection<String> listValues(Coordinate file, Format format, Bytes content) {
+        return ProfileKeys.read(file.file(), format, content, NodeLimits.parsing())
+                .map(Map::values)
+                .orElseGet(() -> Secrets.ADJACENT
+                        .matcher(TextFile.shown(content))
+                        .results()
+                        .map(MatchResult::group)
+                        .toList());
     }
 
     /** Returns the name of each encrypted value: its key, the text before it on its line, or the name of the file. */
@@ -75,12 +107,16 @@ public record SecretTransfer(Bytes content, Map<String, String> unset, List<Stri
                                 Secrets.tokens(value).forEach(secret -> names.putIfAbsent(secret, key))),
                         () -> TextFile.shown(content)
                                 .lines()
-                                .forEach(line -> Secrets.tokens(line).forEach(secret -> {
-                                    String before = line.substring(0, line.indexOf(secret))
-                                            .replaceAll("[\\s\"'=:]++$", "")
-                                            .strip();
-                                    names.put(secret, before.isEmpty() ? file.file() : before);
-                                })));
+                                .forEach(line -> Secrets.ADJACENT
+                                        .matcher(line)
+                                        .results()
+                                        .forEach(value -> {
+                                            String before = line.substring(0, value.start())
+                                                    .replaceAll("[\\s\"'=:]++$", "")
+                                                    .strip();
+                                            for (String secret : Secrets.tokens(value.group()))
+                                                names.put(secret, before.isEmpty() ? file.file() : before);
+                                        })));
         return names;
     }
 

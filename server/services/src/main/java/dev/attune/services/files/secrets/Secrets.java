@@ -43,6 +43,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,9 @@ public final class Secrets {
 
     /** The application for which the Spring Cloud Config API encrypts values that are meant for any application. */
     private static final String SHARED_APPLICATION = "application";
+
+    /** Ciphertexts that follow each other, and so belong to one value. */
+    static final Pattern ADJACENT = Pattern.compile("(?:" + ENCRYPTED.pattern() + ")++");
 
     private final SecretKeys keys;
     private final ValueCipher cipher;
@@ -89,19 +93,19 @@ public final class Secrets {
                 .toList();
     }
 
-    /** Returns the value with a mask in place of each encrypted value. */
+    /** Returns the value with a mask in place of each encrypted value. Adjacent ones share a mask. */
     public static String mask(String value) {
-        return replace(value, encrypted -> SecretSyntax.MASK);
+        return value.contains(ENCRYPTED_START) ? ADJACENT.matcher(value).replaceAll(SecretSyntax.MASK) : value;
     }
 
     /** Returns the value of a key with masks in place of its secrets, or of all of it if it is an evident credential. */
-    public static String mask(String key, String value) {
-        return CredentialRule.matches(key, value) ? SecretSyntax.MASK : mask(value);
+    public static String mask(String file, String key, String value) {
+        return CredentialRule.matches(file, key, value) ? SecretSyntax.MASK : mask(value);
     }
 
-    /** Returns a changed key with both values as {@link #mask(String, String)} shows them. */
-    public static KeyDiff.Entry maskValues(KeyDiff.Entry entry) {
-        return entry.mapValues(value -> mask(entry.key(), value));
+    /** Returns a changed key with both values as {@link #mask(String, String, String)} shows them. */
+    public static KeyDiff.Entry maskValues(String file, KeyDiff.Entry entry) {
+        return entry.mapValues(value -> mask(file, entry.key(), value));
     }
 
     /**
@@ -116,6 +120,10 @@ public final class Secrets {
                 throw new AttuneException(
                         ErrorCode.INVALID_ARGUMENT,
                         "A secret contains the mask " + SecretSyntax.MASK + " (expected: the real value)");
+            if (!tokens(plaintext).isEmpty())
+                throw new AttuneException(
+                        ErrorCode.INVALID_ARGUMENT,
+                        "A secret contains an encrypted value (expected: the real value in its place)");
             String encrypted = cipher.encrypt(
                     file.environment(),
                     file.application(),
@@ -206,10 +214,14 @@ public final class Secrets {
 
     /** Replaces encrypted values in the raw text, and keeps the encoding. */
     static Bytes rewrite(Bytes content, Function<MatchResult, String> replacement) {
+        return rewrite(content, ENCRYPTED, replacement);
+    }
+
+    static Bytes rewrite(Bytes content, Pattern secret, Function<MatchResult, String> replacement) {
         if (!TextFile.shown(content).contains(ENCRYPTED_START)) return content;
         TextFile decoded = Documents.read(content);
         String text = decoded.text();
-        String changed = replace(text, replacement);
+        String changed = secret.matcher(text).replaceAll(each -> Matcher.quoteReplacement(replacement.apply(each)));
         return changed.equals(text) ? content : decoded.encoded(changed);
     }
 
@@ -283,13 +295,10 @@ public final class Secrets {
         });
     }
 
-    /** Returns the content with a replacement for each value that was not encrypted for the file's environment. */
-    Bytes replaceForeign(Coordinate file, Bytes content, UnaryOperator<String> replacement) {
-        return rewrite(
-                content,
-                each -> cipher.decryptBytes(file.environment(), each).isPresent()
-                        ? each.group()
-                        : replacement.apply(each.group()));
+    /** Returns whether an encrypted value was not encrypted for the file's environment. */
+    boolean isForeign(Coordinate file, String encrypted) {
+        return cipher.decryptBytes(file.environment(), matchWhole(Bytes.utf8(encrypted)))
+                .isEmpty();
     }
 
     private static String locate(Coordinate file, Bytes content, MatchResult encrypted) {

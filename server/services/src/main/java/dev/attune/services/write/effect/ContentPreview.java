@@ -83,7 +83,9 @@ public final class ContentPreview {
         return snapshot.pointer().map(Pointer::findRollout).orElse(0L);
     }
 
-    private static List<KeyDiff.Entry> mask(List<KeyDiff.Entry> keys) {
-        return keys.stream().map(Secrets::maskValues).toList();
+    private List<KeyDiff.Entry> mask(List<KeyDiff.Entry> keys) {
+        return keys.stream()
+                .map(each -> Secrets.maskValues(snapshot.file().file(), each))
+                .toList();
     }
 }

@@ -6,6 +6,7 @@ import dev.attune.config.edit.KeyEdits;
 import dev.attune.config.edit.NamedSecrets;
 import dev.attune.config.edit.NamedValue;
 import dev.attune.config.edit.SecretMarks;
+import dev.attune.config.edit.SecretValues;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.format.SecretSyntax;
@@ -30,16 +31,14 @@ import dev.attune.services.files.secrets.Secrets;
 import dev.attune.services.write.edits.SecretOptions;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,10 +47,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ContentParser {
     static final FilePlanner LIMITS = new FilePlanner(Release.TEXT_BYTES_MAX);
-
-    // A whole placeholder, a reference to another file, or a URL.
-    private static final Pattern MEANT_AS_PLACEHOLDER =
-            Pattern.compile("^[\"']?\\$\\{.*}[\"']?$|\\$\\{[\\w./@-]++#|://|^jdbc:|\\{\\{");
 
     private static final int KEYS_NAMED = 5;
 
@@ -92,13 +87,12 @@ public final class ContentParser {
         Document next = encrypt(snapshot.file(), snapshot.format(), content);
         ScalarReadings.warn(snapshot, next, replaced);
         if (options.plaintext()) return next;
-        Set<NamedValue> selected = selectSecrets(snapshot, replaced, next, options, ContentParser::requirePlaceholder);
+        Set<NamedValue> selected = selectSecrets(snapshot, replaced, next, options, ContentParser::refusePlaceholder);
         requireNoOverriddenCredential(snapshot, replaced, next);
-        Set<NamedValue> credentials = Credentials.find(next);
-        for (StoredRelease each : replaced)
-            if (!credentials.isEmpty()) credentials.removeAll(Credentials.find(snapshot.parse(each)));
-        selected.addAll(credentials);
-        return encryptUnmarked(snapshot, replaced, next, selected);
+        Document encrypted = encryptUnmarked(snapshot, replaced, next, selected);
+        return options.readsSecrets() && !replaced.isEmpty()
+                ? UnchangedSecrets.keep(secrets, snapshot, replaced.getLast(), encrypted)
+                : encrypted;
     }
 
     /** Only a value that takes effect can be encrypted. */
@@ -160,55 +154,87 @@ public final class ContentParser {
     }
 
     /**
-     * Returns the unmarked values of a content whose keys are secret.
+     * Returns the values of a content that must be encrypted: the unmarked ones of secret keys, and its new credentials.
      *
-     * @param onPlaceholder receives each of them that stays as it is, because encryption would disable its placeholder
+     * @param onDoubt receives each value of a secret key that stays as it is, because it may be a password or have a placeholder
      */
     private Set<NamedValue> selectSecrets(
             FileSnapshot snapshot,
             List<StoredRelease> replaced,
             Document next,
             SecretOptions options,
-            Consumer<NamedValue> onPlaceholder) {
-        Set<NamedValue> selected = new LinkedHashSet<>();
-        for (NamedValue each : new SecretSelector(secrets, snapshot, replaced, next, options).select())
+            Consumer<NamedValue> onDoubt) {
+        Set<NamedValue> selected = Credentials.find(next);
+        Set<NamedValue> ofSecretKeys = new SecretSelector(secrets, snapshot, replaced, next, options).select();
+        if (selected.isEmpty() && ofSecretKeys.isEmpty()) return selected;
+        Set<NamedValue> stored = new HashSet<>();
+        Map<String, String> values = new HashMap<>();
+        for (StoredRelease release : replaced) {
+            Document content = snapshot.parse(release);
+            Credentials.find(content).forEach(each -> stored.add(toVisible(each)));
+            NamedValue.list(content).forEach(each -> values.put(each.key(), each.value()));
+        }
+        selected.removeIf(each -> stored.contains(toVisible(each)));
+        for (NamedValue each : ofSecretKeys)
             if (SecretSyntax.isLiteral(each.value())) selected.add(each);
-            else onPlaceholder.accept(each);
+            else if (!SecretValues.meansPlaceholders(each.value(), values.getOrDefault(each.key(), ""))) {
+                if (!selected.contains(each)) onDoubt.accept(each);
+            } else if (next.keys() != null && SecretValues.hasText(each.value())) selected.add(each);
         return selected;
+    }
+
+    /** Returns what a reader without {@code read-secret} learns from a value, in any spelling of its key. */
+    private static NamedValue toVisible(NamedValue value) {
+        return new NamedValue(value.field(), Secrets.mask(value.value()));
     }
 
     private Document encryptSelected(FileSnapshot snapshot, Document next, Set<NamedValue> selected) {
         if (selected.isEmpty()) return next;
-        Document encrypted = encrypt(snapshot.file(), next.format(), Credentials.mark(next, selected));
         Set<String> supplied = new HashSet<>(next.suppliedSecrets());
+        Bytes marked = Credentials.mark(next, selected, text -> {
+            String ciphertext = secrets.sealed(snapshot.file(), text);
+            supplied.add(ciphertext);
+            return ciphertext;
+        });
+        Document encrypted = encrypt(snapshot.file(), next.format(), marked);
         supplied.addAll(encrypted.suppliedSecrets());
         return encrypted.withSuppliedSecrets(supplied);
     }
 
     /** A password can look like text around a placeholder, and either guess would do harm. */
-    private static void requirePlaceholder(NamedValue value) {
-        if (!MEANT_AS_PLACEHOLDER.matcher(value.value()).find())
-            throw new AttuneException(
-                    ErrorCode.FAILED_PRECONDITION,
-                    value.key() + ": is a secret, and encryption would disable its placeholder (expected: "
-                            + SecretSyntax.MARK
-                            + " before each secret; attune put --plaintext replaces the file as it is)");
+    private static void refusePlaceholder(NamedValue value) {
+        throw new AttuneException(
+                ErrorCode.FAILED_PRECONDITION,
+                value.key() + ": is a secret, and encryption would disable its placeholder (expected: "
+                        + SecretSyntax.MARK
+                        + " before each secret; attune put --plaintext replaces the file as it is)");
     }
 
-    /** Returns an earlier content in which the keys that have become secret since are encrypted. */
+    /**
+     * Returns an earlier content in which the keys that have become secret since are encrypted. Its other credentials are encrypted too, unless
+     * the file has their keys in plaintext now, or a reader would lose them.
+     */
     Bytes restore(FileSnapshot snapshot, StoredRelease earlier, SecretOptions options) {
         if (options.plaintext()) return earlier.release().text();
-        Optional<StoredRelease> current = snapshot.findRelease(snapshot.current());
+        List<StoredRelease> current =
+                snapshot.findRelease(snapshot.current()).stream().toList();
         Document content = snapshot.parse(earlier);
-        Bytes marked = current.filter(ContentParser::hasSecrets)
-                .map(each -> SecretMarks.restoreKeepingSecrets(snapshot.parse(each), content))
-                .orElse(content.bytes());
+        Bytes marked = current.isEmpty() || !hasSecrets(current.getFirst())
+                ? content.bytes()
+                : SecretMarks.restoreKeepingSecrets(snapshot.parse(current.getFirst()), content);
         Document next = marked.equals(content.bytes()) ? content : encrypt(snapshot.file(), content.format(), marked);
-        return encryptSelected(
-                        snapshot,
-                        next,
-                        selectSecrets(snapshot, current.stream().toList(), next, options, placeholder -> {}))
-                .bytes();
+        Set<NamedValue> selected = selectSecrets(snapshot, current, next, options, doubtful -> {});
+        if (selected.isEmpty()) return next.bytes();
+        Set<String> plaintext = new HashSet<>();
+        current.forEach(each -> Credentials.find(snapshot.parse(each)).forEach(found -> plaintext.add(found.field())));
+        selected.removeIf(each -> plaintext.contains(each.field()));
+        try {
+            return encryptUnmarked(snapshot, current, next, selected).bytes();
+        } catch (AttuneException e) {
+            // A rollback is the way out of an incident, so it is not refused for a value that the history shows anyway.
+            if (e.code() == ErrorCode.OVERLOADED) throw e;
+            return next.bytes();
+        }
     }
 
     /** Returns the current content with its secrets encrypted by the node's first key. */

@@ -81,8 +81,9 @@ final class SecretSelector {
         Predicate<NamedValue> renamed = selectRenamed(before, after);
         Predicate<NamedValue> copied = selectCopied(changed, before);
         for (NamedValue each : changed)
-            if (fields.contains(each.field())
-                    || secretElsewhere.test(each.field())
+            if ((each.isPairValue()
+                            ? secretKeys.contains(each.key()) && !SecretSyntax.isLiteral(each.value())
+                            : fields.contains(each.field()) || secretElsewhere.test(each.field()))
                     || (SecretSyntax.isLiteral(each.value()) && (renamed.test(each) || copied.test(each))))
                 selected.add(each);
         return selected;

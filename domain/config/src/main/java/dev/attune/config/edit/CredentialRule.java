@@ -27,15 +27,15 @@ public final class CredentialRule {
                     + "|authuserinfo|senha|contrasena)$");
     private static final Set<String> PASSWORD_WORDS = Set.of("pass", "pw", "psw", "pswd");
     private static final Pattern TOKEN_NAME =
-            Pattern.compile("(?:token|secrets|credentials?|(?:api|app|access|account|admin|aes"
-                    + "|auth|client|crypto|(?:en|de)crypt(?:ion|or)?|hmac|jwt|licen[cs]e|master|mch|rememberme|security|service"
+            Pattern.compile("(?:token|secrets|credentials?|salt|identityvalue|jwt[a-z]*key|(?:api|app|access|account|admin|aes"
+                    + "|auth|client|crypto|(?:en|de)(?:crypt(?:ion|or)?|code)|hmac|licen[cs]e|master|mch|rememberme|security|service"
                     + "|shared|sign(?:ing|er|ature)?|subscription|token)keys?)$");
     private static final Pattern HINT = Pattern.compile(
-            "keys?$|pass|secret|token|credential|salt$|pepper$|auth(?:orization|code)?$|appcode$|signature$");
+            "keys?$|pass|secret|token|credential|salt$|pepper$|identityvalue$|auth(?:orization|code)?$|appcode$|signature$");
 
     /** Before a credential's name, these make it the name of a feature or of something public, as in {@code reset-password}. */
     private static final Set<String> QUALIFIERS =
-            toSet("reset forgot forget change update recover recovery confirm use show hide require enable allow check"
+            toSet("reset forgot forget change update recover recovery confirm use show hide require required enable allow check"
                     + " validate invalid wrong max min per public pub publishable site existing pull");
 
     /** As the last word, these name a property of a credential. */
@@ -47,12 +47,12 @@ public final class CredentialRule {
     private static final Pattern STAND_IN = Pattern.compile(
             "(?s)\\{cipher}.*+|ENC\\(.*+|#\\{.*+|\\{\\{.*+|\\{[\\w.-]*+}|\\[]|@[\\w.-]++@|%[\\w.-]++%|%s|<.*>|<[A-Za-z_-]++"
                     + "|\\$[A-Z_][A-Z0-9_]*+|\\$\\(.*+|[*.:?-]++|(?:vault|arn):.*+|__[A-Z_]++|(?:[A-Z]++_)++(?:SECRET|TOKEN|KEY|PASSWORD)");
-    /** Words that ask the reader to fill in a blank. */
-    private static final Pattern BLANK = Pattern.compile(
-            "(?i)^\\W?(?:your|you[ _-]|dummy|todo$|tbd$|replace|placeholder|(?:put|enter|insert|fill)[ _-])|change[ _-]?(?:me|this)"
-                    + "|[ _-](?:here|placeholder)$|(?<![a-z\\d])x{3}(?:x|\\b|_)|\\*{4}|\\.{3}$|^([a-z])\\1{11}|[您你]的|请|填写|替换");
+    /** Words that ask the reader to fill in a blank, or say that the value is not used. */
+    private static final Pattern BLANK = Pattern.compile("(?i)^\\W?(?:your|you[ _-]|replace|(?:put|enter|insert|fill)[ _-])|change[ _-]?(?:me|this)"
+            + "|(?<![a-z\\d])(?:your|dummy|mock|fake|placeholder|x{3}(?:x|\\b|_))|[ _-]here$|\\.{3}$|^([a-z])\\1{11}|[您你]的|请|填写|替换"
+            + "|^(?:todo|tbd|foo|missing|unused|empty|not[ _-]?(?:set|used|needed)|some[ _-]?(?:key|token|secret|password))$");
 
-    private static final Pattern WORDS = Pattern.compile("[\\p{L}\\d _.,:/*\\[\\]-]++");
+    private static final Pattern WORDS = Pattern.compile("[\\p{L}\\d _.,:/\\[\\]-]++");
     private static final Pattern SWITCH = Pattern.compile("(?i)true|false|yes|no|on|off|null|none|enabled|disabled");
     private static final Pattern LOCATION =
             Pattern.compile("(?s)(?:[a-z][a-z0-9+-]*+://|classpath\\*?:|file:|[A-Za-z]:[\\\\/]|\\.{1,2}/|~/).*+");
@@ -65,11 +65,11 @@ public final class CredentialRule {
     private static final Pattern SETTING = Pattern.compile(
             "-?\\d{1,15}+(?:[.,_]\\d++){0,4}+(?i:e-?\\d++|[a-z]{0,2})|PT?\\d++[dhmsDHMS]|\\d{4}-\\d\\d-\\d\\d[T ].*+|\\[\\w++]"
                     + "|[A-Za-z_-]++[,|][A-Za-z_,| -]++|[A-Z]++_[A-Z_]++|[a-z-]++\\.[a-z-]++\\.[a-z.-]++"
-                    + "|(?i:authorization|bearer|x-[a-z-]++|(?:access|refresh|auth|id)?[_-]?token|api[_-]?key)");
+                    + "|(?i:authorization|bearer|x-[a-z-]++|(?:access|refresh|auth|id)?[_-]?token|api[_-]?key|[\\w-]{0,40}cred(?:ential)?s)|[\\w-]++:");
 
     /** The password of a URL, of an Oracle address, or of a data source name of Go. */
     private static final Pattern URL_PASSWORD = Pattern.compile(
-            "(?:://[^\\s:/@]*+:|:thin:[\\w#$]++/|^[\\w.-]++:(?=[^\\s@]++@(?:tcp|unix)\\())([^\\s/@]++)@");
+            "(?:://[^\\s:/@]*+:|:thin:[\\w#$]++/|(?:^|=)[\\w.-]++:(?=[^\\s@]++@(?:tcp|unix)\\())([^\\s/@]++)@");
     /** A setting inside a value: a parameter, an option, or a line of an embedded file. The groups are its name and its value. */
     private static final Pattern PARAMETER = Pattern.compile(
             "(?<![\\w.-])(?=[\\w.-]++(?:=| ?+=>?+ ?+[\"']|\" ?+: ?+\")|--[\\w.-]++ [^-]|(?<=\\n {0,16})[\\w.-]++: )"
@@ -77,7 +77,7 @@ public final class CredentialRule {
 
     private static final Pattern DEFAULT = Pattern.compile("(?<![$\\\\])\\$\\{([\\w.-]++):([^${}]++)}");
     /** In a shell, <code>${A:-b}</code> has the default {@code b}, and <code>${A:?b}</code> has none. */
-    private static final Pattern SHELL_OPERATOR = Pattern.compile("(\\$\\{\\w++)(?:(:)[-=]|:\\?[^{}]*+)");
+    private static final Pattern SHELL_OPERATOR = Pattern.compile("(\\$\\{\\w++)(?:(:)[-=]|:\\?[^{}]*+|:\\d++:\\d++)");
 
     private static final Pattern ISSUED = Pattern.compile(
             "(?:sk-|[sr]k_(?:live|test)_|gh[pousr]_|github_pat_|glpat-|hf_|eyJ[\\w-]++\\.(?=eyJ)|(?:\\{bcrypt})?\\$2[aby]\\$\\d\\d\\$"
@@ -89,8 +89,10 @@ public final class CredentialRule {
 
     private static final Pattern BUNDLE = Pattern.compile("(?i)(?:^|/)(?:i18n|l10n|locales?|lang|translations)/"
             + "|(?:messages?|labels|texts|strings|translations|i18n|bundle)(?:_[a-z_]++)?\\.properties$"
+            + "|(?<!application|config|db)_(?:ar|cs|de|en|es|fr|it|ja|ko|nl|pl|pt|ru|sv|tr|zh)\\.properties$"
             + "|(?:^|[/_])[a-z]{2}[_-](?-i:(?!DB|QA)[A-Z]{2})\\.\\w++$");
-    private static final Pattern VARIANT = Pattern.compile("(?s)flags[.\\[].+\\.variants\\.[^.]++");
+    private static final Pattern LABEL = Pattern.compile("(?s)flags[.\\[].+\\.variants\\.[^.]++|(?:label|button)\\..+");
+    private static final Pattern NO_WORD = Pattern.compile("[A-Za-z]\\d|\\d[A-Za-z]|^\\d++$");
     private static final Pattern SCRIPT = Pattern.compile(
             "(?i)\\.(?:mvel|groovy|gradle|drl|lua|[cm]?jsx?|tsx?|py|rb|php|java|kts?|scala|go|sql|tf)$");
 
@@ -129,9 +131,9 @@ public final class CredentialRule {
                 || (hasForm(stripped) && !STAND_IN.matcher(stripped).matches());
     }
 
-    /** Returns whether a key names a message or a flag's variant, and its value is no generated text. */
+    /** Returns whether a key names a message or a flag's variant, and its value has only words. */
     private static boolean isLabel(String file, String key, String value) {
-        return (BUNDLE.matcher(file).find() || VARIANT.matcher(key).matches()) && !isRandom(value);
+        return (BUNDLE.matcher(file).find() || LABEL.matcher(key).matches()) && !NO_WORD.matcher(value).find();
     }
 
     /** Returns whether a text has a private key in PEM format. */
@@ -183,6 +185,7 @@ public final class CredentialRule {
     private static boolean isLiteral(String value) {
         return !SecretValues.hasPlaceholder(value)
                 && !STAND_IN.matcher(value).matches()
+                && !value.contains("****")
                 && !(BLANK.matcher(value).find()
                         && WORDS.matcher(value).matches()
                         && (!isRandom(value) || value.contains("xxxx")));

@@ -23,19 +23,19 @@ public final class CredentialRule {
             "key", "pass", "pw", "psw", "secret", "token", "cred", "salt", "pepper", "auth", "code", "sign", "sen");
 
     private static final Pattern PASSWORD_NAME = Pattern.compile(
-            "(?:pass(?:word|wd|phrase)s?|pwd|secret|(?:secret|private)(?:access)?key|(?:require|store|key|db)pass|masterauth"
+            "(?:pass(?:word|wd|phrase)s?|pwd|secret|(?:secret|private)(?:access)?key|(?:require|store|key|db)pass|(?:master|redis)auth"
                     + "|authuserinfo|senha|contrasena)$");
     private static final Set<String> PASSWORD_WORDS = Set.of("pass", "pw", "psw", "pswd");
-    private static final Pattern TOKEN_NAME =
-            Pattern.compile("(?:token|secrets|credentials?|salt|identityvalue|jwt[a-z]*key|(?:api|app|access|account|admin|aes"
+    private static final Pattern TOKEN_NAME = Pattern.compile(
+            "(?:token|secrets|credentials?|salt|identityvalue|jwt[a-z]*key|(?:api|app|access|account|admin|aes"
                     + "|auth|client|crypto|(?:en|de)(?:crypt(?:ion|or)?|code)|hmac|licen[cs]e|master|mch|rememberme|security|service"
                     + "|shared|sign(?:ing|er|ature)?|subscription|token)keys?)$");
     private static final Pattern HINT = Pattern.compile(
             "keys?$|pass|secret|token|credential|salt$|pepper$|identityvalue$|auth(?:orization|code)?$|appcode$|signature$");
 
     /** Before a credential's name, these make it the name of a feature or of something public, as in {@code reset-password}. */
-    private static final Set<String> QUALIFIERS =
-            toSet("reset forgot forget change update recover recovery confirm use show hide require required enable allow check"
+    private static final Set<String> QUALIFIERS = toSet(
+            "reset forgot forget change update recover recovery confirm use show hide require required enable allow check"
                     + " validate invalid wrong max min per public pub publishable site existing pull");
 
     /** As the last word, these name a property of a credential. */
@@ -46,17 +46,20 @@ public final class CredentialRule {
     /** Placeholders of other tools, and values that are encrypted or kept elsewhere. */
     private static final Pattern STAND_IN = Pattern.compile(
             "(?s)\\{cipher}.*+|ENC\\(.*+|#\\{.*+|\\{\\{.*+|\\{[\\w.-]*+}|\\[]|@[\\w.-]++@|%[\\w.-]++%|%s|<.*>|<[A-Za-z_-]++"
-                    + "|\\$[A-Z_][A-Z0-9_]*+|\\$\\(.*+|[*.:?-]++|(?:vault|arn):.*+|__[A-Z_]++|(?:[A-Z]++_)++(?:SECRET|TOKEN|KEY|PASSWORD)");
+                    + "|\\$[A-Z_][A-Z0-9_]*+|\\$\\(.*+|\\$\\d|(\\W)\\1*+|(?:vault|arn):.*+|__[A-Z_]++|(?:[A-Z]++_)++(?:SECRET|TOKEN|KEY|PASSWORD)");
     /** Words that ask the reader to fill in a blank, or say that the value is not used. */
-    private static final Pattern BLANK = Pattern.compile("(?i)^\\W?(?:your|you[ _-]|replace|(?:put|enter|insert|fill)[ _-])|change[ _-]?(?:me|this)"
-            + "|(?<![a-z\\d])(?:your|dummy|mock|fake|placeholder|x{3}(?:x|\\b|_))|[ _-]here$|\\.{3}$|^([a-z])\\1{11}|[您你]的|请|填写|替换"
-            + "|^(?:todo|tbd|foo|missing|unused|empty|not[ _-]?(?:set|used|needed)|some[ _-]?(?:key|token|secret|password))$");
+    private static final Pattern BLANK = Pattern.compile(
+            "(?i)^(?=.*(?:key|secret|token|passw|pwd)).*(?:(?<![a-z\\d])(?:your|you[_-]|dummy|mock|fake|placeholder)|[ _-]here$)"
+                    + "|change[ _-]?(?:me|this)|^replace[ _-]?(?:me|this|with)|(?<![a-z\\d])xxx(?:\\b|_)|\\.{3}$|^([a-z])\\1{11}|[您你]的|请|填写|替换"
+                    + "|^(?:todo|tbd|dummy|placeholder|missing|unused|empty|not[ _-]?(?:set|used|needed)|some[ _-]?(?:key|token|secret|password))$");
 
+    private static final Pattern MASKED = Pattern.compile("\\*{4}|x{4}|X{4}|-\\?\\?");
     private static final Pattern WORDS = Pattern.compile("[\\p{L}\\d _.,:/\\[\\]-]++");
     private static final Pattern SWITCH = Pattern.compile("(?i)true|false|yes|no|on|off|null|none|enabled|disabled");
     private static final Pattern LOCATION =
             Pattern.compile("(?s)(?:[a-z][a-z0-9+-]*+://|classpath\\*?:|file:|[A-Za-z]:[\\\\/]|\\.{1,2}/|~/).*+");
-    private static final Pattern FILE_NAME = Pattern.compile("\\.(?:pem|key|der|jks|p8|p12|pfx|json|txt|html|ftl)$");
+    private static final Pattern FILE_NAME =
+            Pattern.compile("\\.(?:pem|key|der|jks|p8|p12|pfx|json|txt|html|ftl|properties|ya?ml)$");
     private static final Pattern PATH = Pattern.compile("/[\\w./*{}-]*+");
 
     /** A sentence, or words in a script that tokens are not written in. */
@@ -89,7 +92,7 @@ public final class CredentialRule {
 
     private static final Pattern BUNDLE = Pattern.compile("(?i)(?:^|/)(?:i18n|l10n|locales?|lang|translations)/"
             + "|(?:messages?|labels|texts|strings|translations|i18n|bundle)(?:_[a-z_]++)?\\.properties$"
-            + "|(?<!application|config|db)_(?:ar|cs|de|en|es|fr|it|ja|ko|nl|pl|pt|ru|sv|tr|zh)\\.properties$"
+            + "|(?<!application|config|db)_(?!qa|db|ci|st)[a-z]{2}(?:_[a-z]{2})?\\.properties$"
             + "|(?:^|[/_])[a-z]{2}[_-](?-i:(?!DB|QA)[A-Z]{2})\\.\\w++$");
     private static final Pattern LABEL = Pattern.compile("(?s)flags[.\\[].+\\.variants\\.[^.]++|(?:label|button)\\..+");
     private static final Pattern NO_WORD = Pattern.compile("[A-Za-z]\\d|\\d[A-Za-z]|^\\d++$");
@@ -133,7 +136,8 @@ public final class CredentialRule {
 
     /** Returns whether a key names a message or a flag's variant, and its value has only words. */
     private static boolean isLabel(String file, String key, String value) {
-        return (BUNDLE.matcher(file).find() || LABEL.matcher(key).matches()) && !NO_WORD.matcher(value).find();
+        return (BUNDLE.matcher(file).find() || LABEL.matcher(key).matches())
+                && !NO_WORD.matcher(value).find();
     }
 
     /** Returns whether a text has a private key in PEM format. */
@@ -185,10 +189,8 @@ public final class CredentialRule {
     private static boolean isLiteral(String value) {
         return !SecretValues.hasPlaceholder(value)
                 && !STAND_IN.matcher(value).matches()
-                && !value.contains("****")
-                && !(BLANK.matcher(value).find()
-                        && WORDS.matcher(value).matches()
-                        && (!isRandom(value) || value.contains("xxxx")));
+                && !MASKED.matcher(value).find()
+                && !(BLANK.matcher(value).find() && WORDS.matcher(value).matches() && !isRandom(value));
     }
 
     private static boolean isOtherValue(String value) {

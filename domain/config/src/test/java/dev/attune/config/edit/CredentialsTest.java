@@ -55,6 +55,9 @@ final class CredentialsTest {
                 "login=${DB_PASSWORD:-root}",
                 "password=Correct horse battery",
                 "password=Password",
+                "password=!@#$%",
+                "password=Mockingbird7",
+                "password=you shall not pass",
                 "password=yourStrong(!)Password",
                 "password=<k3Jd8",
                 "basic.auth.user.info=app:Plum4tree9",
@@ -86,6 +89,8 @@ final class CredentialsTest {
                 "password=${DB_PASSWORD:{sealed:1.k.app~AA}}",
                 "password=your-password",
                 "api-key=sk-xxxx",
+                "password=${DB_PASSWORD:~}",
+                "api-key=++++++++",
                 "client-secret=CLIENT_SECRET",
                 "price-per-token=0.00002",
                 "input.token=1.5e-6",
@@ -127,7 +132,12 @@ final class CredentialsTest {
     @ParameterizedTest
     @ValueSource(strings = {"Password", "Kennwort", "Enter your password", "密码", "至少 8 位密码"})
     void labelOfAMessageBundle_doesNotMatch(String label) {
-        assertThat(List.of("messages_de.properties", "ValidationMessages.properties", "i18n/login.yaml", "zh-CN.json"))
+        assertThat(List.of(
+                        "messages_de.properties",
+                        "ValidationMessages.properties",
+                        "i18n/login.yaml",
+                        "zh-CN.json",
+                        "lang_da.properties"))
                 .noneMatch(file -> CredentialRule.matches(file, "login.password", label))
                 .allMatch(file -> CredentialRule.matches(file, "mail.password", "3f9a1c7e5b2d4f60"));
         assertThat(List.of("messages-service.yml", "application_qa.properties"))

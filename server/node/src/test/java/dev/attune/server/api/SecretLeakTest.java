@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.attune.http.Json;
 import dev.attune.model.Bytes;
+import dev.attune.services.files.secrets.Secrets;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
@@ -24,8 +26,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Plants a marked secret at random offsets of files of every format, writes them by every route, and looks for the
- * plaintext everywhere. {@code -Dattune.seed=7 -Dattune.tries=2000} makes another and longer run.
+ * Plants a marked secret at random offsets of files of every format, and unmarked ones beside a ciphertext or a placeholder. It writes them by
+ * every route, and looks for the plaintext everywhere. {@code -Dattune.seed=7 -Dattune.tries=2000} makes another and longer run.
  */
 @Timeout(600)
 @Tag("full")
@@ -45,12 +47,20 @@ final class SecretLeakTest {
             Map.entry("conf", "server {\n  password value;\n}\n"),
             Map.entry("pem", "-----BEGIN KEY-----\nabc\n-----END KEY-----\n"));
 
+    private static final Map<String, String> ONE_VALUE = new TreeMap<>(Map.of(
+            "properties", "password=%s\n",
+            "yaml", "password: \"%s\"\n",
+            "json", "{\"password\": \"%s\"}\n",
+            "env", "PASSWORD=%s\n"));
+    private static final List<String> UNMARKED =
+            List.of("OLDNEW", "NEWOLD", "${DB:NEW}", "pg://app:NEW@${HOST:db}/shop");
+
     private final long seed = Long.getLong("attune.seed", 1);
     private final Random random = new Random(seed);
     private final Map<String, String> seen = new LinkedHashMap<>();
 
     @Test
-    void markedSecret_isEncryptedOrRefused_andInPlaintextNowhere(@TempDir Path directory) throws Exception {
+    void secret_isEncryptedOrRefused_andInPlaintextNowhere(@TempDir Path directory) throws Exception {
         PrintStream err = System.err;
         PrintStream out = System.out;
         ByteArrayOutputStream log = new ByteArrayOutputStream();
@@ -60,6 +70,7 @@ final class SecretLeakTest {
             node.call("PUT", APP + "/files/control.txt", node.administrator(), CONTROL);
             List<String> accepted = plant(node);
             assertThat(accepted).as("seed %d", seed).hasSizeGreaterThan(SAMPLES.size());
+            accepted.addAll(plantUnmarked(node));
             collect(node, accepted);
         } finally {
             System.setErr(err);
@@ -92,7 +103,7 @@ final class SecretLeakTest {
                     .insert(offset, "{secret}" + SECRET)
                     .toString();
             int route = random.nextInt(8);
-            HttpResponse<String> response = write(node, route, name, sample.getValue(), text);
+            HttpResponse<String> response = write(node, route, name, 0, sample.getValue(), text);
             assertThat(response.statusCode())
                     .as("%s: %s", text, response.body())
                     .isIn(200, 201, 400);
@@ -113,12 +124,38 @@ final class SecretLeakTest {
         return accepted;
     }
 
-    private static HttpResponse<String> write(RunningNode node, int route, String name, String sample, String text)
-            throws Exception {
+    /** Returns the files that were released with a secret. Each route must accept each value. */
+    private List<String> plantUnmarked(RunningNode node) throws Exception {
+        List<String> accepted = new ArrayList<>();
+        int count = 0;
+        for (var sample : ONE_VALUE.entrySet())
+            for (String value : UNMARKED)
+                for (int route = 0; route <= 4; route++) {
+                    String name = "u" + count++ + "." + sample.getKey();
+                    String file = APP + "/files/" + name;
+                    node.call(
+                            "PUT", file, node.administrator(), sample.getValue().formatted("{secret}old"));
+                    String stored =
+                            node.call("GET", file, node.administrator(), "").body();
+                    String typed = value.replace("OLD", Secrets.tokens(stored).getFirst())
+                            .replace("NEW", SECRET);
+                    HttpResponse<String> response = write(
+                            node, route, name, 1, stored, sample.getValue().formatted(typed));
+                    assertThat(response.statusCode())
+                            .as("%s: %s", name, response.body())
+                            .isIn(200, 201);
+                    seen.put("response for " + name, response.body());
+                    if (route == 4) accepted.add(name);
+                }
+        return accepted;
+    }
+
+    private static HttpResponse<String> write(
+            RunningNode node, int route, String name, int base, String sample, String text) throws Exception {
         String admin = node.administrator();
         String file = APP + "/files/" + name;
-        var edit = List.of(Map.of("application", "orders", "file", name, "text", text));
-        if (route == 0) node.call("PUT", file, admin, sample);
+        var edit = List.of(Map.of("application", "orders", "file", name, "text", text, "base", base));
+        if (route == 0 && base == 0) node.call("PUT", file, admin, sample);
         return switch (route) {
             case 0 -> node.call("PUT", file + "/gray/canary", admin, json(Map.of("text", text)));
             case 1 -> node.call("POST", ENV + "/changes", admin, json(Map.of("edits", edit)));

@@ -40,7 +40,7 @@ final class KeySecrecyTest extends SharedNodeFixture {
     }
 
     @Test
-    void otherFiles_encryptTheKey_butNoPlaceholderOrDeclaredPlaintext() throws IOException {
+    void otherFiles_encryptTheKeyAndItsDefault_butNoDeclaredPlaintext() throws IOException {
         put("files/a/application.properties", "db.word={secret}one\n");
         write("more.properties", "db.word=imported\n");
 
@@ -54,7 +54,7 @@ final class KeySecrecyTest extends SharedNodeFixture {
 
         assertThat(ok("get files/a/.env")).contains("DB_WORD={sealed:", "PORT=80");
         assertThat(ok("get files/a/more.properties")).contains("db.word={sealed:");
-        assertThat(ok("get files/a/application-ci.properties")).contains("${WORD:none}");
+        assertThat(ok("get files/a/application-ci.properties")).contains("${WORD:{sealed:");
         assertThat(ok("get files/a/application-dev.properties")).contains("db.word=dev");
         assertThat(ok("get files/b/application.properties")).contains("db.word=other");
     }

@@ -130,15 +130,20 @@ final class WholeSecretsTest extends SharedNodeFixture {
     }
 
     @Test
-    void exportOfAnotherEnvironment_keepsTheTargetsWholeValue_orThePlaceholder() {
-        put("from/a/app.properties", "host=db\nurl=pg://u:Zqxjv1@${host}/x\npassword=${host:Zqxjv2}\n");
+    void anotherEnvironment_keepsItsWholeValue_orGetsThePlaceholderWithoutItsDefault() {
         put("into/a/app.properties", "host=db\nurl=pg://u:Zqxjv3@own/x\n");
+        put("into/b/app.properties", "host=db\n");
+        put("from/a/app.properties", "host=db\nurl=pg://u:Zqxjv1@${host}/x\nsize=1\n");
+        put("from/b/app.properties", "host=db\n");
+        ok("set from/b/app.properties password ${host:Zqxjv2}");
 
-        ok("promote from/a into --yes");
+        ok("promote from/b into --yes");
+        ok("promote from/b into --yes");
+        ok("environment export from exported");
+        ok("apply into exported --self-heal");
 
-        assertThat(ok("get into/a/app.properties --reveal"))
-                .isEqualTo("host=db\nurl=pg://u:Zqxjv3@own/x\npassword=${host}\n");
-        ok("promote from/a into --yes");
+        assertThat(ok("get into/a/app.properties --reveal")).isEqualTo("host=db\nurl=pg://u:Zqxjv3@own/x\nsize=1\n");
+        assertThat(ok("get into/b/app.properties --reveal")).isEqualTo("host=db\npassword=${host}\n");
     }
 
     @Test

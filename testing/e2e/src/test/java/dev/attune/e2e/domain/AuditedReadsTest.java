@@ -8,6 +8,7 @@ import dev.attune.client.AttuneClient;
 import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.facades.apollo.Apollo;
 import dev.attune.facades.nacos.Nacos;
+import dev.attune.facades.openfeature.OpenFeature;
 import dev.attune.facades.spring.SpringConfig;
 import dev.attune.harness.rest.RestClient;
 import dev.attune.model.config.InstanceSpec;
@@ -34,7 +35,7 @@ final class AuditedReadsTest extends SharedNodeFixture {
 
     @Override
     ForeignProtocol[] protocols() {
-        return new ForeignProtocol[] {new SpringConfig(), new Nacos(), new Apollo()};
+        return new ForeignProtocol[] {new SpringConfig(), new Nacos(), new Apollo(), new OpenFeature()};
     }
 
     /** The person has the same grants as the application. */
@@ -74,6 +75,7 @@ final class AuditedReadsTest extends SharedNodeFixture {
             imported | cli application effective prod/APP --reveal
             imported | exec
             imported | spring /APP/default
+            flag     | ofrep /ofrep/v1/evaluate/flags/pay
             renamed  | sdk
             renamed  | api effective
             """)
@@ -171,6 +173,12 @@ final class AuditedReadsTest extends SharedNodeFixture {
                         "size: 1\n---\nspring.config.activate.on-profile: eu\ndb.word: '{secret}" + SECRET + "'\n");
                 return own + "application.yaml+db.word";
             }
+            case "flag" -> {
+                put(own + "flags.json", """
+                        {"flags": {"pay": {"state": "ENABLED", "variants": {"on": "{secret}%s"}, "defaultVariant": "on"}}}
+                        """.formatted(SECRET));
+                return own + "flags.json+flags.pay";
+            }
             default -> {
                 String shared = app + "-shared/db.properties";
                 put("prod/" + shared, secret);
@@ -196,6 +204,8 @@ final class AuditedReadsTest extends SharedNodeFixture {
             case "spring" -> api.at(node.facade(0)).call("GET", parts[1], "");
             case "nacos" -> api.at(node.facade(1)).call("GET", parts[1] + "&accessToken=" + token, "");
             case "apollo" -> api.at(node.facade(2)).call("GET", parts[1], "");
+            case "ofrep" ->
+                api.at(node.facade(3)).withHeader("Flagd-Selector", app).call("POST", parts[1], "{\"context\": {}}");
             case "decrypt" -> {
                 String line = ok("get prod/" + app + "/application.properties").strip();
                 yield api.at(node.facade(0)).call("POST", "/decrypt/" + app + "/default", line.split("=", 2)[1]);

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import type { RevokedAccess } from "../../api/generated";
 import { api } from "../../api/http";
-import { mutate } from "../../api/live";
+import { mutate, useLive } from "../../api/live";
 import type { Token } from "../../api/types";
 import { t, translate } from "../../i18n/words";
 import { Button } from "../../ui/button";
@@ -19,6 +19,8 @@ export async function removeAccess(name: string, revokeTokens?: true): Promise<T
 /** Lists the tokens that a removed person has created. Services may use them, so the user decides about each. */
 export function RemovedUserDialog({ name, undecided }: { name: string; undecided: Token[] }) {
   const [tokens, setTokens] = useState(undecided);
+  // Only the list of all tokens has their last use.
+  const listed = useLive<{ tokens: Token[] }>(api`tokens`).value?.tokens;
   const decide = (token: Token, how: typeof keepToken) => () =>
     how(token).then(() => setTokens((all) => all.filter((each) => each !== token)));
   return (
@@ -33,7 +35,11 @@ export function RemovedUserDialog({ name, undecided }: { name: string; undecided
             columns={[
               { title: t.name, cell: (token) => <strong title={token.id}>{token.name}</strong> },
               { title: t.role, cell: ({ role }) => translate(t.tokenRoles, role) },
-              { title: t.lastUsed, kind: "soft", cell: (token) => <LastUse {...token} /> },
+              {
+                title: t.lastUsed,
+                kind: "soft",
+                cell: ({ id }) => <LastUse activity={listed?.find((each) => each.id === id)?.activity} />,
+              },
               {
                 kind: "actions",
                 cell: (token) => (

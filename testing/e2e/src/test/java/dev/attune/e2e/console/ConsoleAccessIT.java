@@ -60,6 +60,7 @@ class ConsoleAccessIT extends ConsoleFixture {
 
         browser.sees("These tokens that leaver created are still valid");
         assertThat(isValid(login)).isFalse();
+        browser.holds("document.querySelector('dialog td.soft').innerText !== ''");
         browser.clickInRow("service", "Keep");
         browser.clickInRow("laptop", "Revoke");
         browser.holds("document.querySelectorAll('dialog tbody tr').length === 1");

@@ -69,6 +69,17 @@ class ConsoleSecretsIT extends ConsoleFixture {
     }
 
     @Test
+    void maskInAPlaceholder_isReplacedWithinIt() throws Exception {
+        server.put("prod", "default", "a.properties", "db.password=${DB_PASSWORD:Old1kqLm7}\n");
+        String path = "envs/prod/apps/default/files/a.properties";
+        browser.open(path + "?view=text");
+        findMask().click();
+        browser.page().keyboard().type(TYPED);
+
+        releaseUnexposed(path, "db.password=${DB_PASSWORD:" + TYPED + "}\n");
+    }
+
+    @Test
     void deletingBesideAMask_joinsNothingToIt_andANewLineKeepsIt() throws Exception {
         String path = openText("joined", SAMPLES.getFirst());
         findMask().click();
@@ -173,12 +184,16 @@ class ConsoleSecretsIT extends ConsoleFixture {
 
     private void assertRotated(String path, Sample sample) throws Exception {
         assertThat(readEditor()).isEqualTo(sample.with("{secret}" + TYPED));
+        releaseUnexposed(path, sample.with(TYPED));
+    }
+
+    private void releaseUnexposed(String path, String revealed) throws Exception {
         browser.sees("A reload loses this draft");
         browser.click("Review and release");
         browser.holds("document.querySelector('dialog .difference')?.innerText.includes('••••••')");
         assertNotExposed();
         browser.confirm("Release to prod");
-        awaitContent(path + "?secrets=reveal", sample.with(TYPED));
+        awaitContent(path + "?secrets=reveal", revealed);
         assertThat(download(path)).asString(StandardCharsets.UTF_8).doesNotContain(TYPED);
     }
 

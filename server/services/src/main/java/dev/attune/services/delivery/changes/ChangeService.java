@@ -543,7 +543,7 @@ public final class ChangeService {
         ReleasePlan plan = held.plan().withScheduled(rollout == null ? null : held.requireApprovedRollout(rollout));
         releases.prepare(environment, held.change(), plan.scheduled());
         return stored.step(
-                held.withPlan(plan.withReleaser(dueMillis > 0 ? toReleaser(caller) : null)),
+                held.withPlan(plan.withReleaser(dueMillis > 0 ? toReleaser(caller) : plan.releaser())),
                 caller.name(),
                 "change.schedule",
                 (flow, change) -> flow.schedule(change, dueMillis),

@@ -122,6 +122,23 @@ final class ReleasePlanTest extends OrdersOnNode {
         assertThat(ended("later", 1).at("/stages/0/count").asInt()).isEqualTo(2);
     }
 
+    @Test
+    void confirmedSchedule_keepsItsRollout() throws Exception {
+        String change = submit("held", "edit", "\"message\":\"held\"");
+        call("POST", change + "/approve", "");
+        call("PUT", "/api/v1/envs/held/settings", "{}");
+        String leaver = json(call("POST", "/api/v1/tokens", "{\"name\":\"leaver\",\"role\":\"publisher\"}"))
+                .get("token")
+                .asString();
+        node().call("POST", change + "/schedule/rollout?at=" + FUTURE, leaver, STAGED);
+        call("DELETE", "/api/v1/users/leaver/access", "");
+
+        assertThat(call("POST", change + "/schedule?at=" + FUTURE, "").statusCode())
+                .isEqualTo(200);
+
+        assertThat(json(call("GET", change, "")).path("scheduledRollout")).hasToString(STAGED);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

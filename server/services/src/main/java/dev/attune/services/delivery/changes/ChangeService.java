@@ -531,7 +531,7 @@ public final class ChangeService {
     }
 
     /**
-     * Schedules the release of an approved change.
+     * Schedules the release of an approved change. The same time confirms a held schedule, which keeps its rollout.
      *
      * @param dueMillis 0 to cancel the schedule
      * @param rollout null for the rollout that the author requested, if any
@@ -540,17 +540,18 @@ public final class ChangeService {
             Principal caller, String environment, String id, long dueMillis, @Nullable StartRolloutRequest rollout) {
         StoredChange held = readAuthorized(caller, Verb.RELEASE, environment, id);
         if (dueMillis > 0) held.requireApprovedTime(dueMillis, clock.millis());
-        ReleasePlan plan = held.plan().withScheduled(rollout == null ? null : held.requireApprovedRollout(rollout));
+        boolean confirms = dueMillis > 0 && dueMillis == held.change().dueMillis() && stored.awaitsConfirmation(held);
+        ReleasePlan plan = confirms && rollout == null
+                ? held.plan()
+                : held.plan().withScheduled(rollout == null ? null : held.requireApprovedRollout(rollout));
         releases.prepare(environment, held.change(), plan.scheduled());
         return stored.step(
                 held.withPlan(plan.withReleaser(dueMillis > 0 ? toReleaser(caller) : plan.releaser())),
                 caller.name(),
                 "change.schedule",
                 (flow, change) -> flow.schedule(change, dueMillis),
-                // Writing the same schedule again confirms it after a restore.
-                dueMillis > 0 && dueMillis == held.change().dueMillis()
-                        ? List.of(StoredChanges.planSchedule(environment, held.change()))
-                        : List.of());
+                // A restore holds only the schedules that were written before it.
+                confirms ? List.of(StoredChanges.planSchedule(environment, held.change())) : List.of());
     }
 
     private Change step(

@@ -5,6 +5,7 @@ import dev.attune.config.change.Change;
 import dev.attune.config.change.ChangeEdit;
 import dev.attune.config.change.ScheduledRelease;
 import dev.attune.config.record.Records;
+import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.services.base.cluster.RestoreHold;
 import dev.attune.services.base.keyspace.KeyspaceClient;
@@ -34,6 +35,13 @@ public final class HeldSchedules implements ProblemSource {
                 .filter(each -> !isHeld(hold, each))
                 .map(each -> ScheduledRelease.parse(each.key()))
                 .toList();
+    }
+
+    /** Returns whether a restore holds the schedule with this key. */
+    boolean isHeld(Bytes key) {
+        return store.one(key, ReadLevel.STALE)
+                .filter(each -> isHeld(RestoreHold.read(store).orElse(null), each))
+                .isPresent();
     }
 
     private static boolean isHeld(@Nullable RestoreHold hold, KeyValue schedule) {

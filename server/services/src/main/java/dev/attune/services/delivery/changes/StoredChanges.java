@@ -168,6 +168,12 @@ final class StoredChanges {
         return held.plan.findLostPermission(reads, held.environment, held.change, audit.millis());
     }
 
+    /** Returns whether the schedule of a change waits for somebody to confirm it. */
+    boolean awaitsConfirmation(StoredChange held) {
+        return new HeldSchedules(reads).isHeld(dueKey(held.environment, held.change))
+                || findLostPermission(held).isPresent();
+    }
+
     private static Bytes dueKey(String environment, Change change) {
         return new ScheduledRelease(change.dueMillis(), environment, change.id()).key();
     }

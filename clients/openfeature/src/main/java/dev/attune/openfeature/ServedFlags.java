@@ -84,8 +84,7 @@ final class ServedFlags {
         return builder.build();
     }
 
-    @Nullable
-    ServedFlag find(String name) {
+    @Nullable ServedFlag find(String name) {
         return flags.get(name);
     }
 

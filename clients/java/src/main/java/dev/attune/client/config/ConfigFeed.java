@@ -208,8 +208,7 @@ final class ConfigFeed extends Stream {
         return decisions.hold();
     }
 
-    @Nullable
-    RejectedUpdate vetoed() {
+    @Nullable RejectedUpdate vetoed() {
         return vetoed;
     }
 
@@ -267,8 +266,7 @@ final class ConfigFeed extends Stream {
         return answered;
     }
 
-    @Nullable
-    AttuneException failure() {
+    @Nullable AttuneException failure() {
         AttuneException ended = failure;
         return ended != null ? ended : session.refusal().orElse(null);
     }

@@ -14,9 +14,7 @@ public record GroupList(List<Entry> groups) {
             @Nullable List<KeyGrantInfo> keys,
             List<GrantInfo> grants,
 
-            @JsonPropertyDescription("Such as user ann, token ID NAME or trust rule NAME.") @Nullable
-            List<String> members,
+            @JsonPropertyDescription("Such as user ann, token ID NAME or trust rule NAME.") @Nullable List<String> members,
 
-            @JsonPropertyDescription("For If-Match.") @Nullable
-            String etag) {}
+            @JsonPropertyDescription("For If-Match.") @Nullable String etag) {}
 }

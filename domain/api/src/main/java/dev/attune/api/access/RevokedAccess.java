@@ -12,5 +12,4 @@ public record RevokedAccess(
         @JsonPropertyDescription("The revoked tokens and logins.")
         List<TokenInfo> tokens,
 
-        @JsonPropertyDescription("The valid tokens that the person created or kept. Keep or revoke each.") @Nullable
-        List<TokenInfo> undecided) {}
+        @JsonPropertyDescription("The valid tokens that the person created or kept. Keep or revoke each.") @Nullable List<TokenInfo> undecided) {}

@@ -23,8 +23,7 @@ public record ErasureSummary(
         List<String> grantHolders,
 
         @JsonPropertyDescription("The grants that name exactly this environment or application, each after its holder.")
-        @Nullable
-        List<String> removedGrants,
+        @Nullable List<String> removedGrants,
 
         @JsonPropertyDescription("The current files of other applications that keep a value through a reference.")
         List<String> referrers) {}

@@ -16,8 +16,7 @@ public record StartRolloutRequest(
 
         @JsonPropertyDescription(
                 "atomic, progressive, immediate or policy. The default is the rollout policy of a changed key, or else atomic.")
-        @Nullable
-        String strategy,
+        @Nullable String strategy,
 
         @Nullable Integer quorumPercent,
         @Nullable Deadlines seconds,
@@ -25,16 +24,13 @@ public record StartRolloutRequest(
         @Nullable Tolerance tolerance,
         @Nullable String webhook,
 
-        @JsonPropertyDescription("If another rollout changes a file: refuse (default), queue or override.") @Nullable
-        String taken,
+        @JsonPropertyDescription("If another rollout changes a file: refuse (default), queue or override.") @Nullable String taken,
 
-        @JsonPropertyDescription("The metric checks of a progressive rollout, written as in a policy.") @Nullable
-        String guards,
+        @JsonPropertyDescription("The metric checks of a progressive rollout, written as in a policy.") @Nullable String guards,
 
         @JsonPropertyDescription(
                 "Restarts the instances on which a changed key is not live. When absent, the rollout policy and the environment decide.")
-        @Nullable
-        Restart restart) {
+        @Nullable Restart restart) {
     /** Creates a request that says nothing about restarts. */
     public StartRolloutRequest(
             @Nullable String message,
@@ -60,17 +56,13 @@ public record StartRolloutRequest(
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Restart(
             @JsonPropertyDescription("True by default. False overrides the rollout policy and the environment.")
-            @Nullable
-            Boolean enabled,
+            @Nullable Boolean enabled,
 
-            @JsonPropertyDescription("How many instances restart at the same time; 1 by default.") @Nullable
-            Integer batch,
+            @JsonPropertyDescription("How many instances restart at the same time; 1 by default.") @Nullable Integer batch,
 
-            @JsonPropertyDescription("How long an instance has to stop, start and stay up; 300 by default.") @Nullable
-            Double timeoutSeconds,
+            @JsonPropertyDescription("How long an instance has to stop, start and stay up; 300 by default.") @Nullable Double timeoutSeconds,
 
-            @JsonPropertyDescription("True restarts the instances whatever their key status says.") @Nullable
-            Boolean all) {}
+            @JsonPropertyDescription("True restarts the instances whatever their key status says.") @Nullable Boolean all) {}
 
     /** The edit of one file, with exactly one of text, base64, set, release and delete. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -80,17 +72,14 @@ public record StartRolloutRequest(
             @Nullable String file,
             @Nullable String text,
 
-            @JsonPropertyDescription("The keys to change.") @Nullable
-            Map<String, String> set,
+            @JsonPropertyDescription("The keys to change.") @Nullable Map<String, String> set,
 
-            @JsonPropertyDescription("The release to go back to.") @Nullable
-            Long release,
+            @JsonPropertyDescription("The release to go back to.") @Nullable Long release,
 
             @Nullable Boolean delete,
             @Nullable Long base,
 
-            @JsonPropertyDescription("Content that is not UTF-8, in place of text.") @Nullable
-            String base64) {}
+            @JsonPropertyDescription("Content that is not UTF-8, in place of text.") @Nullable String base64) {}
 
     /** The deadlines in seconds. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -116,8 +105,7 @@ public record StartRolloutRequest(
             @Nullable Integer lost,
             @Nullable Integer refused,
 
-            @JsonPropertyDescription("hold (default) or revert") @Nullable
-            String inconclusive) {}
+            @JsonPropertyDescription("hold (default) or revert") @Nullable String inconclusive) {}
 
     /** Returns whether this asks for something else than the rollout policy and the environment would do. */
     public boolean replacesDefault() {

@@ -159,19 +159,16 @@ public final class AuditCommands {
             })
     static final class Settings extends BaseCommand {
         @Option(names = "--keys", paramLabel = "on|off", description = "Also record changes of raw keys and leases.")
-        @Nullable
-        String keys;
+        @Nullable String keys;
 
         @Option(
                 names = "--secret-reads",
                 paramLabel = "on|off",
                 description = "Also record the secrets that applications read.")
-        @Nullable
-        String secretReads;
+        @Nullable String secretReads;
 
         @Option(names = "--keep-records", paramLabel = "N", description = "Retain the newest N records; 0 for all.")
-        @Nullable
-        Long keepRecords;
+        @Nullable Long keepRecords;
 
         @Override
         public Integer call() {

@@ -67,8 +67,7 @@ public final class TokenCommands {
                 arity = "0..1",
                 paramLabel = "NAME",
                 description = "Who or what the token is for. Required unless you give --apollo-key.")
-        @Nullable
-        String name;
+        @Nullable String name;
 
         @Mixin
         AccessOptions options = new AccessOptions();
@@ -78,16 +77,13 @@ public final class TokenCommands {
                 paramLabel = "[ENV/]APP",
                 description =
                         "Create the access key for this application's Apollo clients in one environment (default: prod). Without --role, they may read its files and secrets.")
-        @Nullable
-        String apolloKey;
+        @Nullable String apolloKey;
 
         @Option(names = "--days", paramLabel = "N", description = "The token expires after N days (default: never).")
-        @Nullable
-        Integer days;
+        @Nullable Integer days;
 
         @Option(names = "--to", paramLabel = "FILE", description = "Write the token to this new, private file instead.")
-        @Nullable
-        Path file;
+        @Nullable Path file;
 
         @Override
         public Integer call() throws IOException {

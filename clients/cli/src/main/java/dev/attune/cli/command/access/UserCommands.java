@@ -55,8 +55,7 @@ public final class UserCommands {
         boolean fromInput;
 
         /** Returns null if the server generates the password. */
-        @Nullable
-        String readPassword() throws IOException {
+        @Nullable String readPassword() throws IOException {
             return fromInput ? new PasswordPrompt(context.terminal()).readNew() : null;
         }
 

@@ -226,12 +226,10 @@ public final class ClusterCommands {
             })
     static final class Compact extends BaseCommand {
         @Option(names = "--keep-minutes", paramLabel = "N", description = "Retain key history for N minutes.")
-        @Nullable
-        Long keepMinutes;
+        @Nullable Long keepMinutes;
 
         @Option(names = "--keep-revisions", paramLabel = "N", description = "Retain at most N revisions.")
-        @Nullable
-        Long keepRevisions;
+        @Nullable Long keepRevisions;
 
         @Override
         public Integer call() {
@@ -258,8 +256,7 @@ public final class ClusterCommands {
                 names = "--data-dir",
                 paramLabel = "DIR",
                 description = "Read a stopped node's data directory instead. Needs space for its copy next to FILE.")
-        @Nullable
-        Path dataDirectory;
+        @Nullable Path dataDirectory;
 
         @Override
         public Integer call() throws IOException {
@@ -373,8 +370,7 @@ public final class ClusterCommands {
                 names = "--restore-keys",
                 paramLabel = "FILE",
                 description = "The old cluster's secret-keys file. Required for a backup with secrets.")
-        @Nullable
-        Path keyFile;
+        @Nullable Path keyFile;
 
         @Option(names = "--restore-without-keys", description = "Restore even secrets that cannot be decrypted.")
         boolean withoutKeys;

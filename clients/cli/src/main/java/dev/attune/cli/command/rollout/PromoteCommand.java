@@ -58,8 +58,7 @@ public final class PromoteCommand extends BaseCommand implements CreatesNames {
     String target = "";
 
     @Option(names = "--overlay", paramLabel = "NAME", description = "Only the files of this overlay.")
-    @Nullable
-    String cluster;
+    @Nullable String cluster;
 
     @Option(
             names = "--key",

@@ -129,12 +129,10 @@ public final class CatalogCommands {
                 names = "--description",
                 paramLabel = "TEXT",
                 description = "The purpose of the environment or application.")
-        @Nullable
-        String description;
+        @Nullable String description;
 
         @Option(names = "--owner", paramLabel = "NAME", description = "The responsible person or team.")
-        @Nullable
-        String owner;
+        @Nullable String owner;
 
         @Option(
                 names = "--strict",
@@ -142,8 +140,7 @@ public final class CatalogCommands {
                 fallbackValue = "true",
                 paramLabel = "true|false",
                 description = "Whether applications must be created explicitly.")
-        @Nullable
-        Boolean strict;
+        @Nullable Boolean strict;
 
         Put(boolean isApplication, boolean creates) {
             super(isApplication);
@@ -238,8 +235,7 @@ public final class CatalogCommands {
         private static final ApiPath PATH = ApiPath.of("catalog", "settings");
 
         @Parameters(arity = "0..1", paramLabel = "true|false", description = "The new value.")
-        @Nullable
-        Boolean strict;
+        @Nullable Boolean strict;
 
         @Override
         public Integer call() {

@@ -118,8 +118,7 @@ record ReleasePlan(
     }
 
     /** Returns the rollout that the change would get without further instructions, or null for a plain release. */
-    @Nullable
-    StartRolloutRequest findRollout(Change change) {
+    @Nullable StartRolloutRequest findRollout(Change change) {
         return change.dueMillis() > 0 && scheduled != null ? scheduled : rollout;
     }
 

@@ -105,8 +105,7 @@ final class ApplicationState {
             return pointer.hold() != null && pointer.hold().release() == 0;
         }
 
-        @Nullable
-        Loaded release(CanarySelection selection) {
+        @Nullable Loaded release(CanarySelection selection) {
             if (pointer == null) return null;
             Long chosen = selection.releases().get(file);
             return releases.get(chosen == null ? Long.valueOf(pointer.stable()) : chosen);
@@ -188,8 +187,7 @@ final class ApplicationState {
     }
 
     /** Returns a release that is in the state; otherwise null. */
-    @Nullable
-    Loaded release(Coordinate file, long number) {
+    @Nullable Loaded release(Coordinate file, long number) {
         Entry entry = entry(file);
         return entry == null ? null : entry.releases.get(number);
     }

@@ -7,8 +7,8 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Digests;
-import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -36,7 +36,7 @@ final class SecretPositions {
     private final Map<Position, String> unmoved = new TreeMap<>();
 
     private final Set<String> movedFields = new TreeSet<>();
-    private final Set<NamedValue> selected = new HashSet<>();
+    private final Set<NamedValue> selected = new LinkedHashSet<>();
 
     SecretPositions(Document old, Document replacement) {
         Set<String> fields = new TreeSet<>();

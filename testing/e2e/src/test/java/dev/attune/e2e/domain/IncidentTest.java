@@ -87,7 +87,7 @@ final class IncidentTest extends SharedNodeFixture {
     @Test
     void secretWithoutAValue_needsAttention_untilItIsSet() throws Exception {
         put("h/shop/a.properties", "password={secret}x\n");
-        ok("promote h i");
+        ok("promote h i --accept-warning secret-empty");
         RestClient rest =
                 RestClient.of(node.cli().endpoints()).withToken(node.cli().token());
 

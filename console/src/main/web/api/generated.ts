@@ -1041,8 +1041,10 @@ export interface components {
             keys: number;
             /** @description The settings and channels of the environment that lose the application. */
             rules: string[];
-            /** @description The tokens, users, groups and trust rules with a grant that selects the name. They stay. */
+            /** @description The tokens, users, groups and trust rules with a pattern that selects the name. They stay. */
             grantHolders: string[];
+            /** @description The grants that name exactly this environment or application, each after its holder. */
+            removedGrants?: string[] | null;
             /** @description The current files of other applications that keep a value through a reference. */
             referrers: string[];
         };
@@ -1382,6 +1384,8 @@ export interface components {
             name: string;
             keys?: components["schemas"]["KeyGrantInfo"][];
             grants: components["schemas"]["GrantInfo"][];
+            /** @description Such as user ann, token ID NAME or trust rule NAME. */
+            members?: string[];
             /** @description For If-Match. */
             etag?: string;
         };
@@ -2526,7 +2530,7 @@ export interface components {
             /** @description The revoked tokens and logins. */
             tokens: components["schemas"]["TokenInfo"][];
             /** @description The valid tokens that the person created or kept. Keep or revoke each. */
-            undecided?: components["schemas"]["TokenInfo"][];
+            undecided?: components["schemas"]["TokenInfo"][] | null;
         };
         RollbackPlan: {
             to: string;

@@ -121,6 +121,13 @@ final class WholeSecretsTest extends SharedNodeFixture {
     }
 
     @Test
+    void markingAStoredPlaceholder_isRefused_becauseProgramsWouldGetItAsText() {
+        put("marked/a/app.properties", "license=${LICENSE:trial}\n");
+
+        assertThat(exits(2, "set marked/a/app.properties license --secret")).contains("has a placeholder");
+    }
+
+    @Test
     void secretThatBecomesAPlaceholder_isResolved() {
         put("becomes/a/app.properties", "host=db\ndb.password=Zqxjv1\n");
 

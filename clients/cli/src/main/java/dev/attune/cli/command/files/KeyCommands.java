@@ -23,6 +23,7 @@ import dev.attune.cli.output.ApiResponse;
 import dev.attune.config.edit.LiteralType;
 import dev.attune.config.format.SecretSyntax;
 import dev.attune.model.config.Coordinate;
+import dev.attune.model.config.Placeholders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -96,7 +97,8 @@ public final class KeyCommands {
                 names = {"-f", "--file"},
                 paramLabel = "FILE",
                 description = "Read the value from a file, without one trailing newline; - reads standard input.")
-        @Nullable String source;
+        @Nullable
+        String source;
 
         @Option(
                 names = "--secret",
@@ -129,13 +131,15 @@ public final class KeyCommands {
                 names = "--type",
                 paramLabel = "TYPE",
                 description = "string, number, boolean, null, date or list (default: the type of the old value).")
-        @Nullable LiteralType type;
+        @Nullable
+        LiteralType type;
 
         @Option(
                 names = "--profile",
                 paramLabel = "NAME",
                 description = "In a multi-document file, use the document of this Spring profile.")
-        @Nullable String profile;
+        @Nullable
+        String profile;
 
         @Override
         public Integer call() throws IOException, InterruptedException {
@@ -206,10 +210,14 @@ public final class KeyCommands {
         }
 
         private String readCurrentValue(Coordinate file) {
-            return findKey(file)
+            String value = findKey(file)
                     .orElseThrow(() -> new IllegalArgumentException(
                             key + " has no plaintext value to encrypt (expected: VALUE or -f FILE)"))
                     .value();
+            if (!Placeholders.in(value).isEmpty())
+                throw new IllegalArgumentException(key + " has a placeholder, which --secret would turn into text"
+                        + " (expected: attune secret encrypt, or the secret in a key of its own)");
+            return value;
         }
 
         private String readValue() throws IOException {
@@ -263,7 +271,8 @@ public final class KeyCommands {
                 names = "--profile",
                 paramLabel = "NAME",
                 description = "In a multi-document file, use the document of this Spring profile.")
-        @Nullable String profile;
+        @Nullable
+        String profile;
 
         @Mixin
         EmergencyOption emergency = new EmergencyOption();

@@ -87,6 +87,10 @@ public final class CredentialRule {
                     + "|xox[abp]-|AIza|attune_|(?:Bearer|Basic) |https://(?:hooks\\.slack\\.com/services|discord(?:app)?\\.com/api/webhooks"
                     + "|open\\.feishu\\.cn/open-apis/bot/v2/hook)/|https://qyapi\\.weixin\\.qq\\.com/cgi-bin/webhook/send\\?key=)([\\w/+=.-]{20,}+)");
     private static final Pattern PRIVATE_KEY = Pattern.compile("-----BEGIN [A-Z ]{0,20}PRIVATE KEY");
+    /** What a policy for passwords demands: a letter, a digit and a symbol. */
+    private static final Pattern STRONG =
+            Pattern.compile("(?=.*[A-Za-z])(?=.*\\d)(?=.*[!@#$%&*?])[\\w!@#$%&*?.-]{8,}+");
+
     private static final Pattern TOKEN_CHARACTERS = Pattern.compile("[!-~]++");
     private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
@@ -176,7 +180,11 @@ public final class CredentialRule {
                 || words.subList(1, count).contains("template")
                 || TEXT.matcher(value).find()
                 || SETTING.matcher(value).matches()) return false;
-        return TOKEN_NAME.matcher(name).find() || isRandom(value);
+        return TOKEN_NAME.matcher(name).find()
+                || isRandom(value)
+                || (count > 1
+                        && words.get(count - 2).startsWith("password")
+                        && STRONG.matcher(value).matches());
     }
 
     private static boolean hasStem(String text) {

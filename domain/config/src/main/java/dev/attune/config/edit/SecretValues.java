@@ -11,8 +11,11 @@ import java.util.regex.Pattern;
  * they get the same value. Nothing is decrypted here, because a pasted ciphertext must keep its origin.
  */
 public final class SecretValues {
-    // A mask and a truncated ciphertext stay too, so that their write is refused.
-    private static final String SECRET = "\\{sealed:[A-Za-z0-9._:~-]*+}?|" + SecretSyntax.MASK;
+    // The prefix of Spring Cloud Config belongs to its ciphertext. A mask and a truncated ciphertext stay too, so that
+    // their write is refused.
+    private static final String SECRET =
+            "(?:\\{cipher}(?:\\{(?:key|secret|name|profiles):[^{}]*+})*+)?\\{sealed:[A-Za-z0-9._:~-]*+}?|"
+                    + SecretSyntax.MASK;
     private static final Pattern KEPT = Pattern.compile(SECRET);
     private static final Pattern KEPT_WITH_PLACEHOLDERS = Pattern.compile(SECRET + "|[$\\\\]?\\$\\{[^${}:]*+:?|[{}]");
     private static final Pattern PUNCTUATION = Pattern.compile("[\\s\"';,]*+");

@@ -98,7 +98,10 @@ final class NacosReleaseGateTest {
         assertThat(publish("db", "yaml", "url: db?p={secret}x\\y\n")).isEqualTo(OK);
         assertThat(readKey("db", Format.YAML, "url")).isEqualTo("db?p=x\\y");
 
-        assertThat(publish("db.conf", "properties", "url: db?p={secret}x\n")).contains("name=value");
+        assertThat(publish("db.conf", "properties", "# attune:plaintext url\nurl: db?p={secret}x\n"))
+                .contains("name=value");
+        assertThat(publish("db.conf", "properties", "url: db?p={secret}x\n")).isEqualTo(OK);
+        assertThat(readKey("db.conf", Format.PROPERTIES, "url")).isEqualTo("db?p=x");
         assertThat(publish("db.conf", "properties", "url=db?p={secret}x\n")).isEqualTo(OK);
         assertThat(readKey("db.conf", Format.PROPERTIES, "url")).isEqualTo("db?p=x");
     }
@@ -179,11 +182,11 @@ final class NacosReleaseGateTest {
     void placeholderBeforeASecret_staysInPlaintext() throws Exception {
         publish("db.yaml", "", "h: a\nurl: '${h}?p={secret}hunter2'");
         assertThat(publish("db.yaml", "", "h: b\nurl: '${h}?p=hunter2'")).isEqualTo(OK);
-        assertThat(readStored("db.yaml")).contains("${h}?p={sealed:");
+        assertThat(readStored("db.yaml")).contains("${h}{sealed:");
 
         publish("a.yaml", "", "url: '${orders/db.yaml#h}?p={secret}old'");
         assertThat(publish("a.yaml", "", "url: '${orders/db.yaml#h}?p=new'")).isEqualTo(OK);
-        assertThat(readStored("a.yaml")).contains("#h}?p={sealed:");
+        assertThat(readStored("a.yaml")).contains("#h}{sealed:");
     }
 
     @Test

@@ -244,8 +244,8 @@ record PreparedFile(
             if (state == DriftState.NEW && NamedSecrets.mayOccurIn(given))
                 warning = NamedSecrets.list(parse(given)).stream()
                         .findFirst()
-                        .map(key -> "the secret " + key + " is withheld from programs until you run: attune set " + file
-                                + " " + key + " -f -")
+                        .map(key -> "the secret " + key + " is withheld from programs until you run: "
+                                + describeSet(List.of(key)))
                         .map(WarningCode.SECRET_EMPTY::with);
             else if (state != DriftState.DELETED && SecretSyntax.mayHaveEncrypted(current))
                 warning = new SecretComparison(parse(current), markCredentials(parse(given)))
@@ -283,6 +283,7 @@ record PreparedFile(
 
     /** Returns the command that sets a secret. It names the key if there is only one, and a shell takes it as it is. */
     private String describeSet(Collection<String> keys) {
+        if (!settings.formatOf(file.file()).hasKeys()) return "attune edit " + file;
         String key = String.join(" ", keys);
         return "attune set " + file + " " + (key.matches("\\w[\\w.-]*") ? key : "KEY") + " --secret -f -";
     }

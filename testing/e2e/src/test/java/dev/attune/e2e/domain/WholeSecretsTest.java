@@ -128,6 +128,13 @@ final class WholeSecretsTest extends SharedNodeFixture {
     }
 
     @Test
+    void secretWithoutAValue_inAFileWithoutKeys_isSetByEdit() throws Exception {
+        write("unset/x.env", "DB_PASSWORD={secret}\n");
+
+        assertThat(ok("apply unset/a unset")).contains("attune edit unset/a/default/x.env");
+    }
+
+    @Test
     void secretThatBecomesAPlaceholder_isResolved() {
         put("becomes/a/app.properties", "host=db\ndb.password=Zqxjv1\n");
 
@@ -137,14 +144,15 @@ final class WholeSecretsTest extends SharedNodeFixture {
     }
 
     @Test
-    void anotherEnvironment_keepsItsWholeValue_orGetsThePlaceholderWithoutItsDefault() {
+    void anotherEnvironment_keepsItsWholeValue_andNeedsItsOwnForASecretDefault() {
         put("into/a/app.properties", "host=db\nurl=pg://u:Zqxjv3@own/x\n");
         put("into/b/app.properties", "host=db\n");
         put("from/a/app.properties", "host=db\nurl=pg://u:Zqxjv1@${host}/x\nsize=1\n");
         put("from/b/app.properties", "host=db\n");
         ok("set from/b/app.properties password ${host:Zqxjv2}");
 
-        ok("promote from/b into --yes");
+        assertThat(exits(1, "promote from/b into --yes")).contains("attune set into/b/default/app.properties password");
+        ok("set into/b/app.properties password ${host}");
         ok("promote from/b into --yes");
         ok("environment export from exported");
         ok("apply into exported --self-heal");

@@ -11,7 +11,6 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.text.TextFile;
 import dev.attune.services.base.memory.NodeLimits;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,21 +20,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /**
  * A content from another environment, from which the values of its secrets are left out. Such a secret keeps the value that the target has, and
- * is empty otherwise. A placeholder only loses its secret default. This reveals nothing, so it needs no permission.
+ * is empty otherwise. This reveals nothing, so it needs no permission.
  *
  * @param unset the encrypted empty values, by the names of their secrets
  * @param copied the names of the secrets that are still those of the other environment, for {@link Secrets#reencryptFrom}
  */
 public record SecretTransfer(Bytes content, Map<String, String> unset, List<String> copied) {
-    private static final Pattern DEFAULT = Pattern.compile(":" + Secrets.ADJACENT.pattern() + "}");
-
     /**
      * Prepares a content for a file.
      *
@@ -49,12 +45,17 @@ public record SecretTransfer(Bytes content, Map<String, String> unset, List<Stri
         Set<String> present = new HashSet<>(Secrets.tokens(TextFile.shown(current)));
         Map<String, String> own = new HashMap<>();
         Set<String> ambiguous = new HashSet<>();
-        Map<String, String> ownNames = nameSecrets(file, format, current);
-        for (String value : listValues(file, format, current))
-            for (String secret : Secrets.tokens(value)) {
-                String name = ownNames.getOrDefault(secret, file.file());
-                if (!own.computeIfAbsent(name, absent -> value).equals(value)) ambiguous.add(name);
-            }
+        ProfileKeys.read(file.file(), format, current, NodeLimits.parsing())
+                .ifPresentOrElse(
+                        own::putAll,
+                        () -> visitLines(file, current, (name, value) -> {
+                            if (!own.computeIfAbsent(name, absent -> value).equals(value)) ambiguous.add(name);
+                        }));
+        // In a list, a public value at the same position belongs to another element.
+        own.entrySet()
+                .removeIf(each -> each.getValue().isEmpty()
+                        || (each.getKey().contains("[")
+                                && Secrets.tokens(each.getValue()).isEmpty()));
         Map<String, String> unset = new TreeMap<>();
         Set<String> copied = new TreeSet<>();
         UnaryOperator<String> transfer = value -> {
@@ -72,10 +73,8 @@ public record SecretTransfer(Bytes content, Map<String, String> unset, List<Stri
                         ErrorCode.FAILED_PRECONDITION,
                         "Several secrets have the name " + name
                                 + ", so their values cannot be kept (expected: edit the file)");
-            if (own.containsKey(name)) return own.get(name);
-            String withoutDefault = DEFAULT.matcher(value).replaceAll("}");
-            return Secrets.tokens(withoutDefault).isEmpty()
-                    ? withoutDefault
+            return own.containsKey(name)
+                    ? own.get(name)
                     : unset.computeIfAbsent(name, absent -> secrets.sealed(file, ""));
         };
         Bytes values = KeyEdits.mapped(
@@ -86,15 +85,15 @@ public record SecretTransfer(Bytes content, Map<String, String> unset, List<Stri
         return new SecretTransfer(result, unset, List.copyOf(copied));
     }
 
-    /** Returns the values of a content's keys, or else the secrets of its lines. */
-    private static Collection<String> listValues(Coordinate file, Format format, Bytes content) {
-        return ProfileKeys.read(file.file(), format, content, NodeLimits.parsing())
-                .map(Map::values)
-                .orElseGet(() -> Secrets.ADJACENT
-                        .matcher(TextFile.shown(content))
-                        .results()
-                        .map(MatchResult::group)
-                        .toList());
+    /** Visits the secrets of a content without keys. Each is named by the text before it on its line, or else after the file. */
+    private static void visitLines(Coordinate file, Bytes content, BiConsumer<String, String> visitor) {
+        for (String line : TextFile.shown(content).lines().toList())
+            Secrets.ADJACENT.matcher(line).results().forEach(value -> {
+                String before = line.substring(0, value.start())
+                        .replaceAll("[\\s\"'=:]++$", "")
+                        .strip();
+                visitor.accept(before.isEmpty() ? file.file() : before, value.group());
+            });
     }
 
     /** Returns the name of each encrypted value: its key, the text before it on its line, or the name of the file. */
@@ -105,18 +104,10 @@ public record SecretTransfer(Bytes content, Map<String, String> unset, List<Stri
                 .ifPresentOrElse(
                         keys -> keys.forEach((key, value) ->
                                 Secrets.tokens(value).forEach(secret -> names.putIfAbsent(secret, key))),
-                        () -> TextFile.shown(content)
-                                .lines()
-                                .forEach(line -> Secrets.ADJACENT
-                                        .matcher(line)
-                                        .results()
-                                        .forEach(value -> {
-                                            String before = line.substring(0, value.start())
-                                                    .replaceAll("[\\s\"'=:]++$", "")
-                                                    .strip();
-                                            for (String secret : Secrets.tokens(value.group()))
-                                                names.put(secret, before.isEmpty() ? file.file() : before);
-                                        })));
+                        () -> visitLines(
+                                file,
+                                content,
+                                (name, value) -> Secrets.tokens(value).forEach(secret -> names.put(secret, name))));
         return names;
     }
 

@@ -97,8 +97,7 @@ public final class KeyCommands {
                 names = {"-f", "--file"},
                 paramLabel = "FILE",
                 description = "Read the value from a file, without one trailing newline; - reads standard input.")
-        @Nullable
-        String source;
+        @Nullable String source;
 
         @Option(
                 names = "--secret",
@@ -131,15 +130,13 @@ public final class KeyCommands {
                 names = "--type",
                 paramLabel = "TYPE",
                 description = "string, number, boolean, null, date or list (default: the type of the old value).")
-        @Nullable
-        LiteralType type;
+        @Nullable LiteralType type;
 
         @Option(
                 names = "--profile",
                 paramLabel = "NAME",
                 description = "In a multi-document file, use the document of this Spring profile.")
-        @Nullable
-        String profile;
+        @Nullable String profile;
 
         @Override
         public Integer call() throws IOException, InterruptedException {
@@ -271,8 +268,7 @@ public final class KeyCommands {
                 names = "--profile",
                 paramLabel = "NAME",
                 description = "In a multi-document file, use the document of this Spring profile.")
-        @Nullable
-        String profile;
+        @Nullable String profile;
 
         @Mixin
         EmergencyOption emergency = new EmergencyOption();

@@ -80,11 +80,7 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
     confirmAction({ action: t.cancelSchedule, effect: t.cancelScheduleEffect, run: () => step("schedule") });
   const held =
     useProblemSubjects("schedule-held").includes(`${env}/${id}`) && Date.parse(change.due ?? "") > Date.now();
-  const confirmSchedule = (body = change.scheduledRollout) =>
-    mutate("POST", api`envs/${env}/changes/${id}/schedule` + (body ? "/rollout" : ""), {
-      query: { at: change.due },
-      body,
-    });
+  const confirmSchedule = () => step("schedule", { at: change.due });
   const confirmEmergency = () =>
     confirmAction({
       action: t.emergencyRelease,
@@ -129,7 +125,7 @@ export function ChangeActions({ env, change, reviewed, outdated }: Props) {
           onClick={() => step("approve", { digest: reviewed })}
         />
       )}
-      {held && <Button label={t.confirmSchedule} blocked={cannotRelease} onClick={() => confirmSchedule()} />}
+      {held && <Button label={t.confirmSchedule} blocked={cannotRelease} onClick={confirmSchedule} />}
       {change.due && <Button label={t.cancelSchedule} blocked={cannotRelease} onClick={cancelSchedule} />}
       {state === "APPROVED" && (
         <Button

@@ -5,6 +5,7 @@ import dev.attune.e2e.cluster.InProcessCli;
 import dev.attune.http.HttpOptions;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.SystemKeys;
+import dev.attune.ports.Ports;
 import dev.attune.server.node.AttuneNode;
 import dev.attune.server.node.FacadeOptions;
 import dev.attune.server.options.NodeOptions;
@@ -49,8 +50,11 @@ final class OneNode implements AutoCloseable {
         AttuneNode node = AttuneNode.start(
                 NodeOptions.single(new MemberId(name), data, 0, 0),
                 Stream.of(protocols)
-                        .map(each ->
-                                new FacadeOptions(each, HttpOptions.loopback(0), each.settings(), Optional.empty()))
+                        .map(each -> new FacadeOptions(
+                                each,
+                                HttpOptions.loopback(Ports.freeWith(-3, -1, 1_000)),
+                                each.settings(),
+                                Optional.empty()))
                         .toList(),
                 steps,
                 cause -> {});

@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -39,10 +39,15 @@ public final class Participation<S> {
     /** After this many updates without a directive, the instance assumes that it has missed the end of a write. */
     static final int IDLE_UPDATES_MAX = 64;
 
+    private static final int EVICTION_BATCH = 32;
+
     private final BiPredicate<S, S> same;
     private final Predicate<S> whole;
     // By rollout, the least recently used first.
     private final Map<Long, Talk<S>> talks = new LinkedHashMap<>(TALKS_MAX, 0.75f, true);
+    // The talks that may hold a state, in the same order. There are rarely more than two, and updates visit only these.
+    private final Set<Talk<S>> holders = new LinkedHashSet<>();
+    private int talksSinceEviction;
     private final ReceiptBook receipts = new ReceiptBook();
     private Set<Long> lastOpenWrites = Set.of();
     private String refusal = "";
@@ -98,11 +103,14 @@ public final class Participation<S> {
 
     /** The state of one rollout. */
     private static final class Talk<S> {
+        long rollout;
         long step;
 
-        @Nullable S accepted;
+        @Nullable
+        S accepted;
 
-        @Nullable S former;
+        @Nullable
+        S former;
 
         boolean staged;
         boolean committed;
@@ -120,8 +128,8 @@ public final class Participation<S> {
 
     /** Each group has its own limit, so that no traffic of another kind displaces a rollout that waits for its decision. */
     private record Group(boolean write, boolean open) {
-        static Group of(Map.Entry<Long, ? extends Talk<?>> talk) {
-            return new Group(talk.getKey() >= Directive.FIRST_WRITE, talk.getValue().accepted != null);
+        static Group of(Talk<?> talk) {
+            return new Group(talk.rollout >= Directive.FIRST_WRITE, talk.accepted != null);
         }
 
         int limit() {
@@ -134,6 +142,7 @@ public final class Participation<S> {
         Talk<S> talk = talk(rollout);
         talk.step = step;
         talk.accepted = trial;
+        holders.add(talk);
         talk.staged = true;
     }
 
@@ -243,6 +252,7 @@ public final class Participation<S> {
         talk.abstained = null;
         if (!reason.isEmpty()) return List.of(new Act.Say<>(reject(directive, reason)));
         talk.accepted = trial;
+        holders.add(talk);
         talk.outdated = false;
         talk.staged = false;
         return say(directive, Answer.Kind.ACCEPTED, "");
@@ -354,7 +364,7 @@ public final class Participation<S> {
     /** Returns the state that makes {@code next} {@linkplain #isDecided decided}. */
     public Optional<S> findDecided(S current, S next) {
         if (same.test(current, next)) return Optional.of(current);
-        for (Talk<S> talk : talks.values()) {
+        for (Talk<S> talk : holders) {
             S accepted = talk.accepted;
             if (accepted != null && !talk.outdated && same.test(accepted, next)) return Optional.of(accepted);
         }
@@ -367,7 +377,7 @@ public final class Participation<S> {
     }
 
     private Optional<S> findFormer(S next) {
-        for (Talk<S> talk : talks.values()) {
+        for (Talk<S> talk : holders) {
             S former = talk.former;
             if (former != null && same.test(former, next)) return Optional.of(former);
         }
@@ -383,7 +393,7 @@ public final class Participation<S> {
         vetoed = "";
         if (before == null || same.test(before, next)) return;
         changedSinceStart = true;
-        for (Talk<S> talk : talks.values()) {
+        for (Talk<S> talk : holders) {
             S accepted = talk.accepted;
             if (accepted == null) continue;
             if (same.test(accepted, next)) talk.former = before;
@@ -442,30 +452,41 @@ public final class Participation<S> {
         receipts.retain(openWrites);
         // Only COMMIT names the id of a write. But one that is still open was in the previous update too.
         boolean earlierAreDecided = Collections.disjoint(lastOpenWrites, openWrites);
-        lastOpenWrites = new TreeSet<>(openWrites);
-        talks.forEach((rollout, talk) -> {
+        lastOpenWrites = Set.copyOf(openWrites);
+        for (Talk<S> talk : holders) {
             if (talk.committed && !openWrites.contains(talk.write)) talk.former = null;
-            if (rollout < Directive.FIRST_WRITE || ++talk.idleUpdates < IDLE_UPDATES_MAX || talk.staged) return;
+            if (talk.rollout < Directive.FIRST_WRITE || ++talk.idleUpdates < IDLE_UPDATES_MAX || talk.staged) continue;
             talk.accepted = null;
             if (earlierAreDecided) talk.former = null;
-        });
+        }
+        holders.removeIf(talk -> talk.accepted == null && talk.former == null);
     }
 
     private Talk<S> talk(long rollout) {
         Talk<S> talk = talks.get(rollout);
         if (talk != null) {
             talk.idleUpdates = 0;
+            if (holders.remove(talk)) holders.add(talk);
             return talk;
         }
         talk = new Talk<>();
+        talk.rollout = rollout;
         talks.put(rollout, talk);
-        Map<Group, Integer> sizes = new LinkedHashMap<>();
-        talks.entrySet().forEach(each -> sizes.merge(Group.of(each), 1, Integer::sum));
-        talks.entrySet().removeIf(each -> {
-            Group group = Group.of(each);
-            return sizes.merge(group, -1, Integer::sum) >= group.limit();
-        });
+        // Talks without a state are small, so they are evicted in batches.
+        if (++talksSinceEviction >= EVICTION_BATCH || holders.size() > TALKS_MAX) evictEldest();
         return talk;
+    }
+
+    private void evictEldest() {
+        talksSinceEviction = 0;
+        Map<Group, Integer> sizes = new LinkedHashMap<>();
+        for (Talk<S> each : talks.values()) sizes.merge(Group.of(each), 1, Integer::sum);
+        talks.values().removeIf(each -> {
+            Group group = Group.of(each);
+            boolean evicted = sizes.merge(group, -1, Integer::sum) >= group.limit();
+            if (evicted) holders.remove(each);
+            return evicted;
+        });
     }
 
     private List<Act<S>> say(Directive directive, Answer.Kind kind, String reason) {

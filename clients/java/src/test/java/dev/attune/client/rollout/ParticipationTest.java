@@ -219,6 +219,18 @@ final class ParticipationTest {
                 .isFalse();
     }
 
+    @Test
+    void decidedWrites_ignoreLateDirectives_untilNewerOnesEvictThem() {
+        for (long i = 0; i < 1_000; i++)
+            one.directed(new Directive(Directive.Kind.COMMIT, Directive.FIRST_WRITE + i, 2, 5), null);
+
+        for (long i = 1_000 - Participation.TALKS_MAX; i < 1_000; i++)
+            assertThat(one.directed(new Directive(Directive.Kind.PREPARE, Directive.FIRST_WRITE + i, 1, 5), NEW))
+                    .isEmpty();
+        assertThat(one.directed(new Directive(Directive.Kind.PREPARE, Directive.FIRST_WRITE + 900, 1, 5), NEW))
+                .hasSize(1);
+    }
+
     private void acceptWrite(long write, State trial) {
         Directive prepare = new Directive(Directive.Kind.PREPARE, Directive.FIRST_WRITE + write, 1, 20);
         one.directed(prepare, trial);

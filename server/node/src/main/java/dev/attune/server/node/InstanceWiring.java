@@ -11,6 +11,8 @@ import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.write.VoterRoster;
 import dev.attune.server.membership.AddressTable;
 import dev.attune.server.membership.LeaderTasks;
+import dev.attune.server.membership.RosterCache;
+import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.delivery.crashes.CrashDetector;
 import dev.attune.services.delivery.crashes.LostConnections;
@@ -54,6 +56,7 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
     private final PeerTransport transport;
     private final AddressTable addresses;
     private final InstanceDirectory directory;
+    private final RosterCache rosters;
     private final InstanceAnnouncer announcer;
     private final LocalVoters voters;
     private final VoterCensus census;
@@ -72,6 +75,7 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
                 core.keyspace(),
                 core.threads().workers(),
                 core.host().memory());
+        rosters = new RosterCache(core.host(), (scope, others) -> Futures.await(directory.readRoster(scope, others)));
         voters = new LocalVoters(core.host().memory().rollouts());
         announcer = new InstanceAnnouncer(
                 local,
@@ -151,7 +155,7 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
 
     @Override
     public CompletableFuture<VoterRoster> readRoster(InstanceScope scope) {
-        return directory.readRoster(scope).thenApply(census::complete);
+        return CompletableFuture.completedFuture(census.complete(rosters.read(scope, listOthers())));
     }
 
     @Override

@@ -118,9 +118,9 @@ public final class InstanceDirectory {
     }
 
     /** Returns the announced voters of a scope, as far as this node has applied the log. */
-    public CompletableFuture<VoterRoster> readRoster(InstanceScope scope) {
+    public CompletableFuture<VoterRoster> readRoster(InstanceScope scope, Map<String, Boolean> others) {
         return AnnouncedNodes.read(keyspace, scope, ReadLevel.STALE)
-                .thenApply(announced -> announced.toRoster(local.node(), peers.listOthers()));
+                .thenApply(announced -> announced.toRoster(local.node(), others));
     }
 
     /** See {@link InstancePeers#listDeparted}. */

@@ -279,7 +279,7 @@ final class InstanceDirectoryTest {
     }
 
     private static VoterRoster readRoster(Node node) {
-        return node.directory.readRoster(new InstanceScope("prod", "orders")).join();
+        return node.directory.readRoster(ORDERS, node.listOthers()).join();
     }
 
     @Test

@@ -276,7 +276,7 @@ final class VirtualLeader implements VotePeers, VoterCensus.Members, PeerChannel
 
     @Override
     public CompletableFuture<VoterRoster> readRoster(InstanceScope scope) {
-        return directory.readRoster(scope).thenApply(census::complete);
+        return directory.readRoster(scope, Map.of()).thenApply(census::complete);
     }
 
     @Override

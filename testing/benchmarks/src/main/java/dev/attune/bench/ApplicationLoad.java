@@ -101,28 +101,31 @@ final class ApplicationLoad {
             throw new IllegalStateException("read " + size + " bytes (expected: " + FILE_BYTES + ")");
     }
 
-    /** Publishes one change at a time, and returns the milliseconds from each request to the callback of the last instance. */
+    /** Repeats {@link #timeChange} for this long. */
     List<Double> timePropagation(int seconds) throws InterruptedException, ExecutionException, TimeoutException {
         List<Double> millis = new ArrayList<>();
         long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        while (System.nanoTime() < until) {
-            long version = versions.incrementAndGet();
-            BlockingQueue<Long> times = new LinkedBlockingQueue<>();
-            arrivals.put(version, times);
-            long sent = System.nanoTime();
-            publish(version);
-            // A callback can come before the response, so the instances note the time.
-            long last = sent;
-            for (int i = 0; i < INSTANCES; i++) {
-                Long time = times.poll(CALL_SECONDS, TimeUnit.SECONDS);
-                if (time == null) throw new TimeoutException("only " + i + " instances saw version " + version);
-                last = Math.max(last, time);
-            }
-            arrivals.remove(version);
-            millis.add((last - sent) / 1e6);
-            Thread.sleep(PAUSE_MILLIS);
-        }
+        while (System.nanoTime() < until) millis.add(timeChange());
         return millis;
+    }
+
+    /** Publishes one change, and returns the milliseconds from the request to the callback of the last instance. */
+    double timeChange() throws InterruptedException, ExecutionException, TimeoutException {
+        long version = versions.incrementAndGet();
+        BlockingQueue<Long> times = new LinkedBlockingQueue<>();
+        arrivals.put(version, times);
+        long sent = System.nanoTime();
+        publish(version);
+        // A callback can come before the response, so the instances note the time.
+        long last = sent;
+        for (int i = 0; i < INSTANCES; i++) {
+            Long time = times.poll(CALL_SECONDS, TimeUnit.SECONDS);
+            if (time == null) throw new TimeoutException("only " + i + " instances saw version " + version);
+            last = Math.max(last, time);
+        }
+        arrivals.remove(version);
+        Thread.sleep(PAUSE_MILLIS);
+        return (last - sent) / 1e6;
     }
 
     /** Returns the number of writes so far. */

@@ -9,7 +9,7 @@ import java.util.Set;
  *
  * @param name by which it is chosen
  * @param nodes of the cluster it runs on; several cells share a cluster
- * @param count concurrent calls or watchers; 0 where it does not apply
+ * @param count concurrent calls, watchers or changes; 0 where it does not apply
  */
 record Cell(String name, Kind kind, int nodes, int count) {
     enum Kind {
@@ -18,6 +18,7 @@ record Cell(String name, Kind kind, int nodes, int count) {
         IDLE_CPU,
         IDLE_WATCHERS,
         RELEASES,
+        CONFIG_COLD,
         CONFIG_WRITES,
         CONFIG_READS,
         CONFIG_PROPAGATION,
@@ -36,6 +37,7 @@ record Cell(String name, Kind kind, int nodes, int count) {
         cells.add(new Cell("cold-start", Kind.START, 1, 0));
         cells.add(new Cell("idle-memory", Kind.MEMORY, 1, 0));
         cells.add(new Cell("idle-cpu", Kind.IDLE_CPU, 1, 0));
+        cells.add(new Cell("config-cold", Kind.CONFIG_COLD, 1, 20));
         cells.add(new Cell("idle-watchers-1000", Kind.IDLE_WATCHERS, 3, 1_000));
         for (int callers : new int[] {64, 256, 1})
             cells.add(new Cell("writes-3node-" + callers, Kind.WRITES, 3, callers));
@@ -60,9 +62,14 @@ record Cell(String name, Kind kind, int nodes, int count) {
         return (nodes > 1 && !needsOwnNode()) || kind == Kind.MANY_KEYS;
     }
 
+    /** Returns whether the cell times the first work of a new process. */
+    boolean isCold() {
+        return kind == Kind.START || kind == Kind.CONFIG_COLD;
+    }
+
     /** Returns whether the cell can be measured more than once on the same processes. */
     boolean isRepeatable() {
-        return kind != Kind.START && kind != Kind.RESTART && kind != Kind.MANY_KEYS;
+        return !isCold() && kind != Kind.RESTART && kind != Kind.MANY_KEYS;
     }
 
     private boolean needsOwnNode() {

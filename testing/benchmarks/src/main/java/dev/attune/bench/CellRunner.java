@@ -2,6 +2,7 @@ package dev.attune.bench;
 
 import dev.attune.harness.rest.RestClient;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -75,7 +76,7 @@ final class CellRunner {
 
     private void prepare(Cell cell) throws IOException, InterruptedException, ExecutionException, TimeoutException {
         if (!warm && cell.needsWarmth()) {
-            ClosedLoopLoad.warm(cluster.peer(), WARM_CALLERS, warmUpSeconds);
+            warmUp(cell, WARM_CALLERS, ClosedLoopLoad.write(cluster.peer()));
             warm = true;
         }
         switch (cell.kind()) {
@@ -86,18 +87,27 @@ final class CellRunner {
             }
             case RELEASES -> {
                 double unused = ClosedLoopLoad.files(cluster.peer(), ClosedLoopLoad.WRITE_KEYS);
-                ClosedLoopLoad.warm(cell.count(), warmUpSeconds, ClosedLoopLoad.release(cluster.peer()));
+                warmUp(cell, cell.count(), ClosedLoopLoad.release(cluster.peer()));
             }
             case CONFIG_WRITES -> {
                 ApplicationLoad load = findApplications();
-                ClosedLoopLoad.warm(cell.count(), warmUpSeconds, number -> load.publish());
+                warmUp(cell, cell.count(), number -> load.publish());
             }
-            case CONFIG_READS -> ClosedLoopLoad.warm(cell.count(), warmUpSeconds, findApplications()::read);
+            case CONFIG_READS -> warmUp(cell, cell.count(), findApplications()::read);
             case CONFIG_PROPAGATION -> {
                 var unused = findApplications().timePropagation(WARM_PROPAGATION_SECONDS);
             }
             default -> {}
         }
+    }
+
+    private void warmUp(Cell cell, int callers, ClosedLoopLoad.Call call)
+            throws IOException, InterruptedException, ExecutionException {
+        if (!WarmUp.run(cluster.nodes(), callers, warmUpSeconds, call))
+            results.warn(
+                    cell.name(),
+                    contender.name(),
+                    "the compilers were not quiet after the longest warm-up, " + warmUpSeconds + " s");
     }
 
     private ApplicationLoad findApplications()
@@ -144,6 +154,7 @@ final class CellRunner {
                         cell,
                         "(p50 ms)",
                         RoundStatistics.percentile(findApplications().timePropagation(seconds), 50));
+            case CONFIG_COLD -> measureColdChanges(cell);
             case WRITES -> add(cell, "(/s)", ClosedLoopLoad.writes(peer, cell.count(), seconds));
             case READS -> add(cell, "(/s)", ClosedLoopLoad.reads(peer, cell.count(), seconds));
             case PROPAGATION -> {
@@ -165,11 +176,12 @@ final class CellRunner {
         }
     }
 
-    /** Also reports what a write costs all nodes together: their CPU time, and for Attune the metrics that its version has. */
+    /** Also reports what a write costs all nodes together: their CPU time and context switches, and for Attune the metrics that its version has. */
     private void measureCalls(Cell cell, ClosedLoopLoad.Call call)
             throws IOException, InterruptedException, ExecutionException {
         String before = readMetrics();
         double cpuBefore = cluster.readCpuSeconds();
+        ThreadUsage threadsBefore = ThreadUsage.read(cluster.nodes());
         long begun = System.nanoTime();
         List<Double> millis = ClosedLoopLoad.time(cell.count(), seconds, call);
         add(cell, "(/s)", millis.size() * 1e9 / (System.nanoTime() - begun));
@@ -177,9 +189,23 @@ final class CellRunner {
         add(cell, "(slowest ms)", Collections.max(millis));
         String after = readMetrics();
         add(cell, "(server CPU µs per write)", (cluster.readCpuSeconds() - cpuBefore) * 1e6 / millis.size());
+        double switches = (double) ThreadUsage.read(cluster.nodes()).countContextSwitchesSince(threadsBefore);
+        add(cell, "(context switches per write)", switches / millis.size());
         for (Map.Entry<String, String> each : COST_METRICS)
             findIncrease(before, after, each.getValue())
                     .ifPresent(sum -> add(cell, "(" + each.getKey() + " per write)", sum / millis.size()));
+    }
+
+    /** Times the first changes of a node that has only created the files and accepted their instances. */
+    private void measureColdChanges(Cell cell)
+            throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        ApplicationLoad load = findApplications();
+        double cpuBefore = cluster.readCpuSeconds();
+        List<Double> millis = new ArrayList<>();
+        for (int i = 0; i < cell.count(); i++) millis.add(load.timeChange());
+        add(cell, "(first change, ms)", millis.getFirst());
+        add(cell, "(p50 ms)", RoundStatistics.percentile(millis, 50));
+        add(cell, "(server CPU ms per change)", (cluster.readCpuSeconds() - cpuBefore) * 1e3 / millis.size());
     }
 
     /** Also reports how much each system did for its writes: a listener may skip changes, and Attune's instances vote. */

@@ -28,9 +28,6 @@ final class ClosedLoopLoad {
     private static final int WRITE_BYTES = 256;
     private static final int READ_BYTES = 1024;
     private static final int READ_KEYS = 64;
-    private static final int WARM_SPAN_SECONDS = 4;
-    // The machine's speed varies, so a shorter plateau can come while the JIT compilers are still busy.
-    private static final int WARM_FLAT_SPANS = 8;
     static final int FILE_BYTES = 1024;
     private static final int FILES_OUTSTANDING = 64;
     static final int WRITE_KEYS = 10_000;
@@ -84,21 +81,9 @@ final class ClosedLoopLoad {
         return rate(callers, seconds, read);
     }
 
-    /** Warms a cluster up with raw writes. */
-    static void warm(Peer peer, int callers, int secondsMax) throws InterruptedException, ExecutionException {
-        warm(callers, secondsMax, write(peer, WRITE_KEYS));
-    }
-
-    /** Makes calls until throughput has not exceeded its best by 5% for half a minute, or the time is up. */
-    static void warm(int callers, int secondsMax, Call call) throws InterruptedException, ExecutionException {
-        double best = 0;
-        int flat = 0;
-        for (int left = secondsMax; left > 0 && flat < WARM_FLAT_SPANS; left -= WARM_SPAN_SECONDS) {
-            double last = rate(callers, Math.min(left, WARM_SPAN_SECONDS), call);
-            System.err.printf("  warm-up: %.0f/s%n", last);
-            flat = last < best * 1.05 ? flat + 1 : 0;
-            best = Math.max(best, last);
-        }
+    /** Returns a call that writes a raw key. */
+    static Call write(Peer peer) {
+        return write(peer, WRITE_KEYS);
     }
 
     /** Calls a second. */

@@ -15,23 +15,26 @@ import java.util.stream.Stream;
  */
 record ProcessStats(String pid) {
     private static final double TICKS_PER_SECOND = 100;
+    // Fields of the file "stat", counted from the one after the name.
+    static final int OWN_TIME = 11;
+    private static final int CHILD_TIME = 13;
 
     /** Processor time since its start, of all cores, in seconds. */
     double processorSeconds() throws IOException {
-        return readSeconds(11);
+        return readTicks(Path.of("/proc", pid), OWN_TIME) / TICKS_PER_SECOND;
     }
 
     /** Returns the CPU time of its child processes that have exited, in seconds. */
     double childProcessorSeconds() throws IOException {
-        return readSeconds(13);
+        return readTicks(Path.of("/proc", pid), CHILD_TIME) / TICKS_PER_SECOND;
     }
 
     /** Returns the sum of the user time in this field and the system time in the next. */
-    private double readSeconds(int field) throws IOException {
-        String stat = Files.readString(Path.of("/proc", pid, "stat"));
+    static long readTicks(Path processOrThread, int field) throws IOException {
+        String stat = Files.readString(processOrThread.resolve("stat"));
         // The name in parentheses may have spaces in it.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-        return (Long.parseLong(fields[field]) + Long.parseLong(fields[field + 1])) / TICKS_PER_SECOND;
+        return Long.parseLong(fields[field]) + Long.parseLong(fields[field + 1]);
     }
 
     long residentBytes() throws IOException {

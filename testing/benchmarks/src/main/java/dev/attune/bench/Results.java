@@ -2,9 +2,11 @@ package dev.attune.bench;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import tools.jackson.databind.ObjectMapper;
 
 /** What was measured, by row and system. A row in which something failed has no figures for that system. */
@@ -12,6 +14,7 @@ final class Results {
     private final List<String> systems;
     private final Map<String, Map<String, List<Double>>> values = new LinkedHashMap<>();
     private final Map<String, String> failures = new LinkedHashMap<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
 
     Results(List<String> systems) {
         this.systems = List.copyOf(systems);
@@ -28,6 +31,12 @@ final class Results {
     /** From now on the cell has no figures for this system. */
     void failed(String cell, String system, String error) {
         failures.putIfAbsent(cell + " / " + system, error);
+    }
+
+    /** Adds a remark on a cell's figures, which is printed with them. */
+    void warn(String cell, String system, String warning) {
+        System.err.println("  WARNING: " + warning);
+        warnings.add(cell + " / " + system + ": " + warning);
     }
 
     boolean hasFailures() {
@@ -57,6 +66,7 @@ final class Results {
                 text.append(' ').append(ratio(row, other)).append(" |");
         }
         text.append('\n');
+        for (String each : warnings) text.append("\nWARNING ").append(each);
         failures.forEach((cell, error) ->
                 text.append("\nFAILED ").append(cell).append(": ").append(error));
         return text.toString();
@@ -94,6 +104,6 @@ final class Results {
         }
         return new ObjectMapper()
                 .writerWithDefaultPrettyPrinter()
-                .writeValueAsString(Map.of("measurements", rows, "failures", failures));
+                .writeValueAsString(Map.of("measurements", rows, "warnings", warnings, "failures", failures));
     }
 }

@@ -36,6 +36,7 @@ import picocli.CommandLine.Option;
             "  releases-3node-64, config-writes-3node-64: the same two on three nodes",
             "  config-reads-64     64 callers read those files from the server",
             "  config-propagation  the time from a request to the last of those instances",
+            "  config-cold         the same for the first 20 changes of a new node",
             "  idle-cpu            the CPU time of one node without clients",
             "  idle-watchers-1000  the CPU time of three nodes with 1,000 idle watchers",
             "  keys-1000000        the heap per key and the write rate with a million keys"
@@ -51,8 +52,10 @@ public final class SideBySide implements Callable<Integer> {
 
     @Option(
             names = "--warm-up",
-            defaultValue = "80",
-            description = "The longest warm-up in seconds. It ends sooner if throughput stops growing. Default: 80")
+            defaultValue = "240",
+            description =
+                    "The longest warm-up in seconds. It ends when the JIT compilers take less than 3%% of the CPU time"
+                            + " of the server and of this process for 8 seconds. The table says if they did not. Default: 240")
     private int warmUpSeconds;
 
     @Option(names = "--rounds", defaultValue = "5", description = "Default: 5")
@@ -184,9 +187,12 @@ public final class SideBySide implements Callable<Integer> {
         for (int round = 1; round <= rounds; round++) {
             System.err.println("round " + round);
             for (Contender contender : contenders) {
-                // The first start also loads the client's classes.
-                if (round == 1 && cells.get(0).kind() == Cell.Kind.START)
-                    start(contender, nodes, work, cells, results, cluster -> {});
+                // A run that does not count loads the client's classes.
+                if (round == 1 && cells.stream().anyMatch(Cell::isCold))
+                    start(contender, nodes, work, cells, results, cluster -> {
+                        CellRunner runner = createRunner(contender, cluster, new Results(systems));
+                        for (Cell cell : cells) if (cell.isCold()) runner.run(cell);
+                    });
                 start(contender, nodes, work, cells, results, cluster -> {
                     CellRunner runner = createRunner(contender, cluster, results);
                     for (Cell cell : cells) runner.run(cell);

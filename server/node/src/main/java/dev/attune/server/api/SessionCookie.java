@@ -42,9 +42,10 @@ public final class SessionCookie implements Credential {
                 && request.getHeader("Cookie") != null
                 && "same-origin".equals(request.getHeader("Sec-Fetch-Site"))) {
             Optional<String> secret = secret(request);
+            // Not on a worker, because the caller is still unknown.
             if (secret.isPresent())
                 return hasOwnOrigin(request)
-                        ? sessions.caller(secret.get())
+                        ? CompletableFuture.supplyAsync(() -> sessions.caller(secret.get()), Thread::startVirtualThread)
                         : CompletableFuture.failedFuture(new AttuneException(ErrorCode.UNAUTHENTICATED, OTHER_ORIGIN));
         }
         return BEARER.caller(request, authorizer);

@@ -40,8 +40,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * keeps the verifier, so nodes store nothing and any node can finish it. The provider is contacted only during a login,
  * so a node starts and serves without it.
  *
- * <p>Thread-safe. Does not block: requests to the provider run on dedicated threads.
+ * <p>Thread-safe; blocks.
  */
 public final class IdentityProvider {
     private static final int TIMEOUT_MILLIS = 5_000;
@@ -59,7 +57,7 @@ public final class IdentityProvider {
 
     private final ProviderOptions options;
     private final @Nullable SSLSocketFactory sockets;
-    private final Executor threads = LoginThreads.create();
+    private final LoginThreads threads = new LoginThreads();
 
     public IdentityProvider(ProviderOptions options) {
         this.options = options;
@@ -71,7 +69,7 @@ public final class IdentityProvider {
         return options.issuer().getHost();
     }
 
-    CompletableFuture<LoginStart> begin(URI back) {
+    LoginStart begin(URI back) {
         return ask(provider -> {
             CodeVerifier verifier = new CodeVerifier();
             State state = new State();
@@ -94,8 +92,8 @@ public final class IdentityProvider {
                 CodeChallenge.compute(CodeChallengeMethod.S256, verifier).getValue());
     }
 
-    /** Redeems an authorization code, and completes with the person who logged in. */
-    CompletableFuture<LoginService.Person> finish(URI back, String code, String verifier) {
+    /** Redeems an authorization code, and returns the person who logged in. */
+    LoginService.Person finish(URI back, String code, String verifier) {
         AuthorizationCodeGrant grant;
         try {
             grant = new AuthorizationCodeGrant(new AuthorizationCode(code), back, new CodeVerifier(verifier));
@@ -177,20 +175,18 @@ public final class IdentityProvider {
         T ask(OIDCProviderMetadata provider) throws IOException, ParseException, java.text.ParseException;
     }
 
-    private <T> CompletableFuture<T> ask(ProviderCall<T> call) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        return call.ask(discover());
-                    } catch (IOException | ParseException | java.text.ParseException e) {
-                        throw new AttuneException(
-                                ErrorCode.FAILED_PRECONDITION,
-                                "The identity provider " + options.issuer() + " cannot be used (" + e
-                                        + "). Tokens work without it.",
-                                e);
-                    }
-                },
-                threads);
+    private <T> T ask(ProviderCall<T> call) {
+        return threads.call(() -> {
+            try {
+                return call.ask(discover());
+            } catch (IOException | ParseException | java.text.ParseException e) {
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION,
+                        "The identity provider " + options.issuer() + " cannot be used (" + e
+                                + "). Tokens work without it.",
+                        e);
+            }
+        });
     }
 
     private OIDCProviderMetadata discover() throws IOException, ParseException {

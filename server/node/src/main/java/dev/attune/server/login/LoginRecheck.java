@@ -8,7 +8,6 @@ import dev.attune.services.auth.LoginSource;
 import dev.attune.services.base.problems.TaskFailures;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -23,7 +22,6 @@ public final class LoginRecheck {
     private final TaskFailures failures;
     private final LoginService logins;
     private final Supplier<Optional<LdapDirectory>> directory;
-    private final Executor thread = LoginThreads.create();
     private final AtomicBoolean running = new AtomicBoolean();
 
     /** @param directory empty while this node has none, or does not lead */
@@ -38,7 +36,7 @@ public final class LoginRecheck {
         Optional<LdapDirectory> ldap = directory.get();
         if (ldap.isEmpty()) failures.clear(TASK);
         if (ldap.isEmpty() || !running.compareAndSet(false, true)) return;
-        thread.execute(() -> {
+        Thread.startVirtualThread(() -> {
             try {
                 run(ldap.get());
                 failures.clear(TASK);

@@ -27,7 +27,6 @@ import dev.attune.services.auth.TokenService;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** The routes by which the console and the command line log people in and out. */
@@ -47,24 +46,24 @@ public final class LoginRoutes implements Routes {
 
     @Override
     public void mount(RouteTable table) {
-        table.add(Route.getAsync(PATH, Permission.PUBLIC, "loginProvider", this::show)
+        table.add(Route.get(PATH, Permission.PUBLIC, "loginProvider", this::show)
                 .returns(200, LoginProvider.class)
                 .summary("Returns the ways in which people can log in."));
-        table.add(Route.getAsync(PATH + "/begin", Permission.PUBLIC, "loginBegin", this::begin)
+        table.add(Route.get(PATH + "/begin", Permission.PUBLIC, "loginBegin", this::begin)
                 .query("redirectUri", "where the provider sends the person afterwards")
                 .returns(200, LoginStart.class)
                 .summary("Where to send a person, and the state and verifier to keep meanwhile"));
-        table.add(Route.postAsync(PATH, Permission.PUBLIC, "logIn", this::logIn)
+        table.add(Route.post(PATH, Permission.PUBLIC, "logIn", this::logIn)
                 .body(BODY_BYTES_MAX)
                 .accepts(LoginRequest.class)
                 .returns(201, LoginResponse.class)
                 .summary("Exchanges the provider's code for a token that is valid for 12 hours."));
-        table.add(Route.postAsync(PATH + "/password", Permission.PUBLIC, "logInWithPassword", this::logInWithPassword)
+        table.add(Route.post(PATH + "/password", Permission.PUBLIC, "logInWithPassword", this::logInWithPassword)
                 .body(BODY_BYTES_MAX)
                 .accepts(PasswordLoginRequest.class)
                 .returns(201, LoginResponse.class)
                 .summary("Exchanges the password of a local or LDAP user for a token that is valid for 12 hours."));
-        table.add(Route.putAsync(PATH + "/password", Permission.KNOWN, "changePassword", this::changePassword)
+        table.add(Route.put(PATH + "/password", Permission.KNOWN, "changePassword", this::changePassword)
                 .body(BODY_BYTES_MAX)
                 .accepts(PasswordChangeRequest.class)
                 .returns(204)
@@ -75,42 +74,36 @@ public final class LoginRoutes implements Routes {
                 .summary("Ends the login whose token is sent"));
     }
 
-    private CompletableFuture<Reply> show(Request request) {
+    private Reply show(Request request) {
         String name = provider.get().map(IdentityProvider::name).orElse(null);
-        return passwords.isAvailable().thenApply(available -> Reply.json(200, new LoginProvider(name, available)));
+        return Reply.json(200, new LoginProvider(name, passwords.isAvailable()));
     }
 
-    private CompletableFuture<Reply> begin(Request request) {
-        return provider()
-                .begin(address(request.query("redirectUri").orElse("")))
-                .thenApply(begun -> Reply.json(200, begun));
+    private Reply begin(Request request) {
+        return Reply.json(
+                200, provider().begin(address(request.query("redirectUri").orElse(""))));
     }
 
-    private CompletableFuture<Reply> logIn(Request request) {
+    private Reply logIn(Request request) {
         LoginRequest body = Json.readLeniently(Json.tree(request.body()), LoginRequest.class);
-        return provider()
-                .finish(address(orEmpty(body.redirectUri())), orEmpty(body.code()), orEmpty(body.verifier()))
-                .thenCompose(person -> request.onWorker(() -> logins.logIn(person)))
-                .thenApply(LoginRoutes::toReply);
+        LoginService.Person person =
+                provider().finish(address(orEmpty(body.redirectUri())), orEmpty(body.code()), orEmpty(body.verifier()));
+        return toReply(logins.logIn(person));
     }
 
-    private CompletableFuture<Reply> logInWithPassword(Request request) {
+    private Reply logInWithPassword(Request request) {
         PasswordLoginRequest body = Json.readLeniently(Json.tree(request.body()), PasswordLoginRequest.class);
         if (body.name() == null || body.password() == null)
             throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "name, password: missing (expected: both)");
-        return passwords.logIn(body.name(), body.password(), request.address()).thenApply(LoginRoutes::toReply);
+        return toReply(passwords.logIn(body.name(), body.password(), request.address()));
     }
 
-    private CompletableFuture<Reply> changePassword(Request request) {
+    private Reply changePassword(Request request) {
         PasswordChangeRequest body = Json.readLeniently(Json.tree(request.body()), PasswordChangeRequest.class);
-        return passwords
-                .changePassword(
-                        request.principal(), orEmpty(body.current()), orEmpty(body.password()), request.address())
-                .thenCompose(changed -> request.onWorker(() -> {
-                    PasswordRules.findWeakness(request.principal().name(), orEmpty(body.password()))
-                            .ifPresent(RequestWarnings::addNote);
-                    return Reply.empty(204);
-                }));
+        String password = orEmpty(body.password());
+        passwords.changePassword(request.principal(), orEmpty(body.current()), password, request.address());
+        PasswordRules.findWeakness(request.principal().name(), password).ifPresent(RequestWarnings::addNote);
+        return Reply.empty(204);
     }
 
     private static Reply toReply(TokenService.Created login) {

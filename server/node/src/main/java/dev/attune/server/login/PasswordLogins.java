@@ -9,8 +9,6 @@ import dev.attune.services.auth.TokenService;
 import dev.attune.services.auth.UserService;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -18,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks passwords, and limits the wrong ones for each name and each client address. A local user takes precedence over a directory
- * user of the same name. Thread-safe; does not block.
+ * user of the same name. Thread-safe; blocks.
  */
 public final class PasswordLogins {
     private static final Logger LOG = LoggerFactory.getLogger(PasswordLogins.class);
@@ -29,8 +27,8 @@ public final class PasswordLogins {
     private final GuessLimiter byName;
     private final GuessLimiter byAddress;
     // An unresponsive directory must not lock out the local users.
-    private final Executor localThreads = LoginThreads.create();
-    private final Executor directoryThreads = LoginThreads.create();
+    private final LoginThreads localThreads = new LoginThreads();
+    private final LoginThreads directoryThreads = new LoginThreads();
 
     public PasswordLogins(
             UserService users,
@@ -44,65 +42,57 @@ public final class PasswordLogins {
         this.byAddress = new GuessLimiter(30, Duration.ofSeconds(5), nanoClock);
     }
 
-    /** Completes with whether anybody can log in with a password. */
-    CompletableFuture<Boolean> isAvailable() {
-        return directory.get().isPresent() ? CompletableFuture.completedFuture(true) : users.hasUsers();
+    /** Returns whether anybody can log in with a password. */
+    boolean isAvailable() {
+        return directory.get().isPresent() || users.hasUsers();
     }
 
-    /** Completes with the token of a new login. Fails with {@code UNAUTHENTICATED} for a wrong name or password. */
-    CompletableFuture<TokenService.Created> logIn(String typed, String password, String address) {
+    /** Returns the token of a new login. Fails with {@code UNAUTHENTICATED} for a wrong name or password. */
+    TokenService.Created logIn(String typed, String password, String address) {
         // Windows users type their domain first, as in CORP\ann.
         String name = typed.substring(typed.indexOf('\\') + 1);
         // An LDAP server takes an empty password for an anonymous bind, and reports success.
         if (password.isEmpty() || !LoginService.Person.isUsableName(name.strip())) throw wrongPassword();
         return limit(name, address, () -> authenticate(name.strip(), password))
-                .thenApply(login -> login.orElseThrow(PasswordLogins::wrongPassword));
+                .orElseThrow(PasswordLogins::wrongPassword);
     }
 
     /** Changes the password of a local user. Fails with {@code INVALID_ARGUMENT} if {@code current} is wrong. */
-    CompletableFuture<Void> changePassword(Principal caller, String current, String password, String address) {
+    void changePassword(Principal caller, String current, String password, String address) {
         Supplier<Optional<Principal>> change =
                 () -> users.changePassword(caller, current, password) ? Optional.of(caller) : Optional.empty();
-        return limit(caller.name(), address, () -> CompletableFuture.supplyAsync(change, localThreads))
-                .thenAccept(changed -> {
-                    if (changed.isEmpty())
-                        throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "The current password is wrong.");
-                });
+        if (limit(caller.name(), address, () -> localThreads.call(change)).isEmpty())
+            throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "The current password is wrong.");
     }
 
-    private CompletableFuture<Optional<TokenService.Created>> authenticate(String name, String password) {
-        return CompletableFuture.supplyAsync(() -> directory.get().filter(ldap -> !users.exists(name)), localThreads)
-                .thenCompose(ldap -> ldap.isEmpty()
-                        ? CompletableFuture.supplyAsync(() -> users.logIn(name, password), localThreads)
-                        : CompletableFuture.supplyAsync(
-                                () -> ldap.get()
-                                        .authenticate(name, password, logins)
-                                        .map(logins::logIn),
-                                directoryThreads));
+    private Optional<TokenService.Created> authenticate(String name, String password) {
+        Optional<LdapDirectory> ldap = directory.get().filter(any -> !localThreads.call(() -> users.exists(name)));
+        if (ldap.isEmpty()) return localThreads.call(() -> users.logIn(name, password));
+        return directoryThreads
+                .call(() -> ldap.get().authenticate(name, password, logins))
+                .map(logins::logIn);
     }
 
     /** Runs a check whose empty result means a wrong password. Only that result counts toward the limits. */
-    private <T> CompletableFuture<Optional<T>> limit(
-            String name, String address, Supplier<CompletableFuture<Optional<T>>> check) {
+    private <T> Optional<T> limit(String name, String address, Supplier<Optional<T>> check) {
         // A directory ignores repeated spaces in a name.
         String key = CallerNames.fold(name).replace(" ", "");
+        boolean wrong = false;
         byAddress.admit(address);
         try {
             byName.admit(key);
-        } catch (AttuneException refused) {
-            byAddress.finish(address, false);
-            throw refused;
+            try {
+                Optional<T> result = check.get();
+                wrong = result.isEmpty();
+                // The name is omitted, because people type their password into the wrong field.
+                if (wrong) LOG.info("event=login-refused address={}", address);
+                return result;
+            } finally {
+                byName.finish(key, wrong);
+            }
+        } finally {
+            byAddress.finish(address, wrong);
         }
-        // A check that cannot even start becomes a failed future, and is refunded too.
-        return CompletableFuture.completedFuture(check)
-                .thenCompose(Supplier::get)
-                .whenComplete((result, failure) -> {
-                    boolean wrong = failure == null && result.isEmpty();
-                    // The name is omitted, because people type their password into the wrong field.
-                    if (wrong) LOG.info("event=login-refused address={}", address);
-                    byName.finish(key, wrong);
-                    byAddress.finish(address, wrong);
-                });
     }
 
     private static AttuneException wrongPassword() {

@@ -86,7 +86,7 @@ final class IdentityProviderTest {
                 "groups",
                 Map.of("sre", Role.ADMIN),
                 Map.of("Team Orders", "orders")));
-        LoginStart begun = provider.begin(BACK).join();
+        LoginStart begun = provider.begin(BACK);
         long now = Instant.now().getEpochSecond();
         Map<String, Object> claims =
                 new HashMap<>(Map.of("iss", issuer, "sub", "7", "aud", "attune", "iat", now, "exp", now + 7200));
@@ -95,7 +95,7 @@ final class IdentityProviderTest {
         var token = new SignedJWT(new JWSHeader(algorithm), JWTClaimsSet.parse(claims));
         token.sign(algorithm.equals(JWSAlgorithm.HS256) ? new MACSigner(new byte[32]) : new ECDSASigner(key));
         responses.put("/token", Map.of("token_type", "Bearer", "access_token", "at", "id_token", token.serialize()));
-        return provider.finish(BACK, "code", begun.verifier()).join();
+        return provider.finish(BACK, "code", begun.verifier());
     }
 
     @Test

@@ -42,13 +42,11 @@ final class PasswordLoginsTest {
     }
 
     private void assertAccepted(String address) {
-        assertThat(passwords.logIn("ann", PASSWORD, address).join().record().name())
-                .isEqualTo("ann");
+        assertThat(passwords.logIn("ann", PASSWORD, address).record().name()).isEqualTo("ann");
     }
 
     private void assertRefused(String name, String password, String address, String message) {
-        assertThatThrownBy(() -> passwords.logIn(name, password, address).join())
-                .hasMessageContaining(message);
+        assertThatThrownBy(() -> passwords.logIn(name, password, address)).hasMessageContaining(message);
     }
 
     @Test
@@ -71,11 +69,7 @@ final class PasswordLoginsTest {
 
     @Test
     void domainPrefix_isIgnored_alsoByTheLimit_whichSaysHowLongToWait() {
-        assertThat(passwords
-                        .logIn("CORP\\ann", PASSWORD, "home")
-                        .join()
-                        .record()
-                        .name())
+        assertThat(passwords.logIn("CORP\\ann", PASSWORD, "home").record().name())
                 .isEqualTo("ann");
         for (int i = 0; i < 5; i++) assertRefused("D" + i + "\\ann", "guess", "home", "Wrong name");
 

@@ -24,7 +24,6 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +32,7 @@ import org.jspecify.annotations.Nullable;
  * most twelve hours. A login link opens one session within a minute, so that nobody has to type a token. Only the
  * SHA-256 of each secret is stored.
  *
- * <p>Thread-safe. {@link #open}, {@link #link}, {@link #follow} and {@link #end} block, so call them on a worker
- * thread. {@link #caller} is asynchronous.
+ * <p>Thread-safe; blocks.
  */
 public final class BrowserSessions {
     private static final int PER_TOKEN_MAX = 20;
@@ -140,26 +138,23 @@ public final class BrowserSessions {
     }
 
     /**
-     * Completes with a session's principal, or with {@link Principal#ANONYMOUS} if the session has ended, because
+     * Returns a session's principal, or {@link Principal#ANONYMOUS} if the session has ended, because
      * browsers keep sending its secret.
      */
-    public CompletableFuture<Principal> caller(String secret) {
-        if (!FORM.matcher(secret).matches()) return CompletableFuture.completedFuture(Principal.ANONYMOUS);
+    public Principal caller(String secret) {
+        if (!FORM.matcher(secret).matches()) return Principal.ANONYMOUS;
         Operation.Range session = Operation.Range.of(KeyRange.key(Kind.SESSION.key(secret)));
+        KeyspaceClient.Found found = reads.found(session, ReadLevel.STALE);
         // This node may lag behind the session's start.
-        return reads.async()
-                .found(session, ReadLevel.STALE)
-                .thenCompose(here -> here.keyValues().isEmpty()
-                        ? reads.async().found(session, ReadLevel.LINEARIZABLE)
-                        : CompletableFuture.completedFuture(here))
-                .thenCompose(found -> {
-                    if (found.keyValues().stream().noneMatch(this::isValid))
-                        return CompletableFuture.completedFuture(Principal.ANONYMOUS);
-                    KeyValue known = found.keyValues().get(0);
-                    CompletableFuture<Principal> child =
-                            tokens.holder(tokenOf(secret)).thenApply(holder -> child(holder, known, found.revision()));
-                    return child.exceptionallyCompose(BrowserSessions::anonymousWithoutToken);
-                });
+        if (found.keyValues().isEmpty()) found = reads.found(session, ReadLevel.LINEARIZABLE);
+        if (found.keyValues().stream().noneMatch(this::isValid)) return Principal.ANONYMOUS;
+        try {
+            Principal holder = Futures.await(tokens.holder(tokenOf(secret)));
+            return child(holder, found.keyValues().getFirst(), found.revision());
+        } catch (AttuneException e) {
+            if (e.code() != ErrorCode.UNAUTHENTICATED) throw e;
+            return Principal.ANONYMOUS;
+        }
     }
 
     private static Principal child(Principal holder, KeyValue session, long revision) {
@@ -173,13 +168,6 @@ public final class BrowserSessions {
                 Math.min(revision, holder.rightsRevision()),
                 holder.keyGrants(),
                 true);
-    }
-
-    private static CompletableFuture<Principal> anonymousWithoutToken(Throwable failure) {
-        Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-        return cause instanceof AttuneException known && known.code() == ErrorCode.UNAUTHENTICATED
-                ? CompletableFuture.completedFuture(Principal.ANONYMOUS)
-                : CompletableFuture.failedFuture(failure);
     }
 
     /** @param action the action of the audit record; null for no record */

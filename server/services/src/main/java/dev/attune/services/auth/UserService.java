@@ -19,7 +19,6 @@ import dev.attune.services.base.keyspace.Transactions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
 /**
@@ -163,11 +162,10 @@ public final class UserService {
         return true;
     }
 
-    /** Completes with whether this node knows any user. Does not block. */
-    public CompletableFuture<Boolean> hasUsers() {
-        return reads.async()
-                .found(Operation.Range.of(UserRecord.all()).withLimit(1), ReadLevel.STALE)
-                .thenApply(found -> !found.keyValues().isEmpty());
+    /** Returns whether this node knows any user. */
+    public boolean hasUsers() {
+        Operation.Range first = Operation.Range.of(UserRecord.all()).withLimit(1);
+        return !reads.found(first, ReadLevel.STALE).keyValues().isEmpty();
     }
 
     /** Returns whether a local user has this name. */

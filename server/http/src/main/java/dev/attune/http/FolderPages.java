@@ -1,6 +1,7 @@
 package dev.attune.http;
 
 import dev.attune.access.Permission;
+import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -9,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Serves a folder of static pages to everybody, below {@code /NAME/}. It keeps nothing in memory. Thread-safe. */
@@ -30,21 +30,21 @@ public final class FolderPages implements Routes {
     @Override
     public void mount(RouteTable table) {
         Pages.mountPrefix(table, name);
-        table.add(Route.getAsync("/" + name + "/{file*}", Permission.PUBLIC, name + "File", this::serve)
+        table.add(Route.get("/" + name + "/{file*}", Permission.PUBLIC, name + "File", this::serve)
                 .returns(200, "*/*")
                 .headers(ApiHeader.ETAG)
                 .summary("A page or picture of the " + name + ", for browsers"));
     }
 
-    private CompletableFuture<Reply> serve(Request request) {
+    private Reply serve(Request request) {
         String path = request.path("file");
         String file = path.isEmpty() || path.endsWith("/") ? path + "index.html" : path;
-        return CompletableFuture.supplyAsync(() -> read(file))
-                .thenApply(content -> Reply.bytes(200, Pages.findType(file, "text/plain; charset=utf-8"), content)
-                        .header("Content-Security-Policy", SECURITY_POLICY)
-                        .header("Referrer-Policy", "no-referrer")
-                        .header("Cache-Control", "no-cache")
-                        .header("ETag", Pages.computeTag(content)));
+        Bytes content = read(file);
+        return Reply.bytes(200, Pages.findType(file, "text/plain; charset=utf-8"), content)
+                .header("Content-Security-Policy", SECURITY_POLICY)
+                .header("Referrer-Policy", "no-referrer")
+                .header("Cache-Control", "no-cache")
+                .header("ETag", Pages.computeTag(content));
     }
 
     private Bytes read(String file) {
@@ -53,6 +53,7 @@ public final class FolderPages implements Routes {
         if (!Pages.isPlainPath(file) || !Files.isRegularFile(root.resolve(file)))
             throw new AttuneException(ErrorCode.NOT_FOUND, "The " + name + " has no such page.");
         try {
+            RequestMemory.announce(Files.size(root.resolve(file)));
             return Bytes.wrap(Files.readAllBytes(root.resolve(file)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -11,7 +11,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -58,11 +57,11 @@ public final class Pages implements Routes {
     public void mount(RouteTable table) {
         String prefix = "/" + name + "/";
         mountPrefix(table, name);
-        table.add(Route.getAsync(prefix + "{page*}", Permission.PUBLIC, name + "Page", this::page)
+        table.add(Route.get(prefix + "{page*}", Permission.PUBLIC, name + "Page", this::page)
                 .returns(200, "text/html")
                 .headers(ApiHeader.ETAG)
                 .summary("A page, for browsers"));
-        table.add(Route.getAsync(prefix + "a/{file*}", Permission.PUBLIC, name + "File", this::file)
+        table.add(Route.get(prefix + "a/{file*}", Permission.PUBLIC, name + "File", this::file)
                 .returns(200, "*/*")
                 .summary("What the pages load"));
     }
@@ -71,13 +70,11 @@ public final class Pages implements Routes {
     static void mountPrefix(RouteTable table, String name) {
         String prefix = "/" + name + "/";
         table.facade(new Facade(name, prefix, false, Credential.NONE, Facade.FailureForm.PROBLEM));
-        table.add(Route.getAsync(
+        table.add(Route.get(
                         "/" + name,
                         Permission.PUBLIC,
                         name,
-                        request -> Reply.empty(308)
-                                .header("Location", proxyPrefix(request) + prefix)
-                                .now())
+                        request -> Reply.empty(308).header("Location", proxyPrefix(request) + prefix))
                 .returns(308)
                 .summary("Leads to " + prefix));
     }
@@ -97,12 +94,11 @@ public final class Pages implements Routes {
         return "W/\"" + Long.toHexString(sum.getValue()) + '"';
     }
 
-    private CompletableFuture<Reply> page(Request request) {
+    private Reply page(Request request) {
         Bytes linked = withLinksBelow(proxyPrefix(request));
         return reply(request, "index.html", linked)
                 .header("Cache-Control", "no-cache")
-                .header("ETag", computeTag(linked))
-                .now();
+                .header("ETag", computeTag(linked));
     }
 
     /** Returns the path prefix that a reverse proxy has removed from the request, or an empty string. */
@@ -128,15 +124,11 @@ public final class Pages implements Routes {
         return Bytes.wrap(packed.toByteArray());
     }
 
-    private CompletableFuture<Reply> file(Request request) {
+    private Reply file(Request request) {
         String file = "a/" + request.path("file");
         if (!isPlainPath(file)) throw absent();
-        Bytes known = read.get(file);
-        CompletableFuture<Bytes> packed = known != null
-                ? CompletableFuture.completedFuture(known)
-                : CompletableFuture.supplyAsync(() -> read.computeIfAbsent(file, this::packed));
-        return packed.thenApply(
-                bytes -> reply(request, file, bytes).header("Cache-Control", "public, max-age=31536000, immutable"));
+        return reply(request, file, read.computeIfAbsent(file, this::packed))
+                .header("Cache-Control", "public, max-age=31536000, immutable");
     }
 
     private static Reply reply(Request request, String file, Bytes packed) {

@@ -58,10 +58,7 @@ public final class Consul implements ForeignProtocol {
                 if (e.code() != ErrorCode.UNAVAILABLE) throw e;
             }
         });
-        ConsulTxnRunner transactions = new ConsulTxnRunner(
-                services.keys(),
-                new LockChecker(services.keys(), clock),
-                services.streams().memory().parsing());
+        ConsulTxnRunner transactions = new ConsulTxnRunner(services.keys(), new LockChecker(services.keys(), clock));
         new ConsulKvRoutes(services.keys(), services.streams(), transactions, status).mount(checked);
         new TxnRoutes(transactions, status).mount(checked);
         new ConsulSessionRoutes(services.keys(), services.streams(), status).mount(checked);

@@ -199,10 +199,11 @@ final class ConsulKvRoutes {
     }
 
     private CompletableFuture<Reply> run(Request request, TxnStep step) {
-        return transactions
-                .run(request.principal(), List.of(step), ReadLevel.LINEARIZABLE)
-                .thenApply(outcome -> outcome.errors().containsValue(step.describeInvalidSession())
-                        ? ConsulReplies.text(500, step.describeInvalidSession())
-                        : Reply.json(200, outcome.errors().isEmpty()));
+        return request.onWorker(() -> {
+            TxnOutcome outcome = transactions.run(request.principal(), List.of(step), ReadLevel.LINEARIZABLE);
+            return outcome.errors().containsValue(step.describeInvalidSession())
+                    ? ConsulReplies.text(500, step.describeInvalidSession())
+                    : Reply.json(200, outcome.errors().isEmpty());
+        });
     }
 }

@@ -4,6 +4,7 @@ import dev.attune.access.Principal;
 import dev.attune.http.Json;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.OperationResult;
+import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keys.KeyService;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.store.CommandResult;
@@ -58,14 +59,12 @@ final class ConsulSessionStore {
         });
     }
 
-    /** Returns the settings of the session if it ended in exactly this revision. */
-    CompletableFuture<Optional<SessionSettings>> findEndedAt(Principal caller, long lease, long revision) {
-        return keys.lastLeaseChange(caller, lease, revision).thenCompose(changed -> {
-            if (changed != revision) return CompletableFuture.completedFuture(Optional.empty());
-            return keys.readLeaseDescriptions(caller, lease, revision - 1, ReadLevel.STALE)
-                    .thenApply(
-                            done -> decode(done).sessions().stream().findFirst().map(ActiveSession::settings));
-        });
+    /** Returns the settings of the session if it ended in exactly this revision. Blocks. */
+    Optional<SessionSettings> findEndedAt(Principal caller, long lease, long revision) {
+        if (Futures.await(keys.lastLeaseChange(caller, lease, revision)) != revision) return Optional.empty();
+        Listing before =
+                decode(Futures.await(keys.readLeaseDescriptions(caller, lease, revision - 1, ReadLevel.STALE)));
+        return before.sessions().stream().findFirst().map(ActiveSession::settings);
     }
 
     private static Listing decode(CommandResult done) {

@@ -24,17 +24,13 @@ final class ConsulStatusRoutes {
 
     void mount(ConsulParameters table) {
         table.add(Route.getAsync("/v1/status/leader", Permission.PUBLIC, "consulLeader", request -> leader().now()));
-        table.add(Route.getAsync("/v1/status/peers", Permission.READ_KEYS, "consulPeers", request -> peers().now()));
-        table.add(Route.getAsync(
-                "/v1/agent/self",
-                Permission.READ_KEYS,
-                "consulAgentSelf",
-                request -> self(request).now()));
-        table.add(Route.getAsync(
+        table.add(Route.get("/v1/status/peers", Permission.READ_KEYS, "consulPeers", request -> peers()));
+        table.add(Route.get("/v1/agent/self", Permission.READ_KEYS, "consulAgentSelf", this::self));
+        table.add(Route.get(
                 "/v1/catalog/datacenters",
                 Permission.READ_KEYS,
                 "consulDatacenters",
-                request -> Reply.json(200, List.of(datacenter)).now()));
+                request -> Reply.json(200, List.of(datacenter))));
     }
 
     String nodeName() {

@@ -2,7 +2,8 @@ package dev.attune.facades.consul;
 
 import dev.attune.access.Principal;
 import dev.attune.facades.consul.LockChecker.LockState;
-import dev.attune.http.memory.MemoryPool;
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -10,93 +11,84 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
+import dev.attune.services.base.concurrent.Futures;
+import dev.attune.services.base.keys.GrpcKeepAliveStream;
 import dev.attune.services.base.keys.KeyService;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.store.CommandResult;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the keys of a transaction, evaluates its steps in memory, and commits the outcome if the keys have not changed. Thread-safe. */
+/** Reads the keys of a transaction, evaluates its steps in memory, and commits the outcome if the keys have not changed. Thread-safe; blocks. */
 final class ConsulTxnRunner {
     private static final int ATTEMPTS_MAX = 32;
 
     private final KeyService keys;
-    private final MemoryPool memory;
     private final ConsulReader reader;
     private final LockChecker locks;
 
-    ConsulTxnRunner(KeyService keys, LockChecker locks, MemoryPool memory) {
-        this.memory = memory;
+    ConsulTxnRunner(KeyService keys, LockChecker locks) {
         this.keys = keys;
         this.reader = new ConsulReader(keys);
         this.locks = locks;
     }
 
-    CompletableFuture<TxnOutcome> run(Principal caller, List<TxnStep> steps, ReadLevel level) {
+    TxnOutcome run(Principal caller, List<TxnStep> steps, ReadLevel level) {
         // A write that fails or changes nothing never reaches the service, but needs the permission too.
         for (TxnStep step : steps)
             if (step.writes() && !caller.mayAccess(step.range(), true))
                 throw new AttuneException(ErrorCode.PERMISSION_DENIED, "This token may not write these keys.");
-        return retry(caller, steps, level, ATTEMPTS_MAX);
-    }
-
-    private CompletableFuture<TxnOutcome> retry(
-            Principal caller, List<TxnStep> steps, ReadLevel level, int attemptsLeft) {
-        if (attemptsLeft == 0)
-            throw new AttuneException(
-                    ErrorCode.OVERLOADED, "The keys of this transaction were modified concurrently. Try again.");
-        List<Operation> reads = steps.stream()
+        List<KeyRange> ranges = steps.stream()
                 .filter(each -> each.verb() != TxnStep.Verb.DELETE_TREE)
-                .<Operation>map(each -> Operation.Range.of(each.range()))
+                .map(TxnStep::range)
                 .distinct()
                 .toList();
-        return keys.read(caller, new Operation.Txn(List.of(), reads, List.of()), level)
-                .thenCompose(read -> toEntries(caller, read, read.revision())
-                        .thenCompose(entries -> attempt(caller, steps, entries, read.revision())))
-                .exceptionally(ConsulReplies.ifSessionEnded(Optional.empty()))
-                .thenCompose(outcome -> outcome.map(CompletableFuture::completedFuture)
-                        .orElseGet(() -> retry(caller, steps, level, attemptsLeft - 1)));
+        // The values stay in memory until the response is encoded.
+        RequestMemory.announce(Futures.await(keys.measure(caller, ranges)) * MemoryBudget.READ_WEIGHT);
+        List<Operation> reads =
+                ranges.stream().<Operation>map(Operation.Range::of).toList();
+        for (int i = 0; i < ATTEMPTS_MAX; i++) {
+            try {
+                CommandResult read =
+                        Futures.await(keys.read(caller, new Operation.Txn(List.of(), reads, List.of()), level));
+                Optional<TxnOutcome> outcome = attempt(caller, steps, read);
+                if (outcome.isPresent()) return outcome.get();
+            } catch (AttuneException e) {
+                // The next attempt finds that the session has ended.
+                if (!GrpcKeepAliveStream.isGone(e)) throw e;
+            }
+        }
+        throw new AttuneException(
+                ErrorCode.OVERLOADED, "The keys of this transaction were modified concurrently. Try again.");
     }
 
-    private CompletableFuture<Map<Bytes, ConsulEntry>> toEntries(Principal caller, CommandResult done, long revision) {
-        return reader.toEntries(
-                        caller,
-                        ConsulReader.result(done, OperationResult.Txn.class).results(),
-                        revision)
-                .thenApply(found -> {
-                    Map<Bytes, ConsulEntry> entries = new TreeMap<>();
-                    for (ConsulEntry each : found) entries.put(each.stored().key(), each);
-                    return entries;
-                });
+    private Map<Bytes, ConsulEntry> toEntries(Principal caller, CommandResult done, long revision) {
+        OperationResult.Txn result = ConsulReader.result(done, OperationResult.Txn.class);
+        Map<Bytes, ConsulEntry> entries = new TreeMap<>();
+        for (ConsulEntry each : Futures.await(reader.toEntries(caller, result.results(), revision)))
+            entries.put(each.stored().key(), each);
+        return entries;
     }
 
     /** Returns the outcome, or nothing after a conflict. */
-    private CompletableFuture<Optional<TxnOutcome>> attempt(
-            Principal caller, List<TxnStep> steps, Map<Bytes, ConsulEntry> entries, long revision) {
-        Map<TxnStep, LockState> states = new ConcurrentHashMap<>();
-        CompletableFuture<?>[] checks = steps.stream()
-                .filter(step -> step.verb() == TxnStep.Verb.LOCK)
-                .map(step -> locks.check(caller, step, revision).thenAccept(state -> states.put(step, state)))
-                .toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.allOf(checks).thenCompose(checked -> {
-            TxnEvaluator evaluated = TxnEvaluator.evaluate(steps, entries, states, TxnEvaluator.UNCOMMITTED);
-            List<Operation> writes = evaluated.toOperations();
-            if (writes.isEmpty()) return CompletableFuture.completedFuture(Optional.of(evaluated.toOutcome(revision)));
-            // The values that were read stay in memory until the commit ends.
-            long bytes = entries.values().stream()
-                    .mapToLong(each -> each.stored().value().size())
-                    .sum();
-            return memory.during(bytes, () -> commit(caller, steps, entries, writes));
-        });
+    private Optional<TxnOutcome> attempt(Principal caller, List<TxnStep> steps, CommandResult read) {
+        Map<Bytes, ConsulEntry> entries = toEntries(caller, read, read.revision());
+        Map<TxnStep, LockState> states = new HashMap<>();
+        for (TxnStep step : steps)
+            if (step.verb() == TxnStep.Verb.LOCK) states.put(step, locks.check(caller, step, read.revision()));
+        TxnEvaluator evaluated = TxnEvaluator.evaluate(steps, entries, states, TxnEvaluator.UNCOMMITTED);
+        List<Operation> writes = evaluated.toOperations();
+        if (writes.isEmpty()) return Optional.of(evaluated.toOutcome(read.revision()));
+        RequestMemory.requireConnected();
+        return commit(caller, steps, entries, writes);
     }
 
-    private CompletableFuture<Optional<TxnOutcome>> commit(
+    private Optional<TxnOutcome> commit(
             Principal caller, List<TxnStep> steps, Map<Bytes, ConsulEntry> entries, List<Operation> writes) {
         // No condition detects a delete below a prefix, so the commit reads the trees again.
         List<KeyRange> trees = steps.stream()
@@ -111,20 +103,16 @@ final class ConsulTxnRunner {
         List<Operation> operations = new ArrayList<>();
         for (KeyRange each : trees) operations.add(Operation.Range.of(each));
         operations.addAll(writes);
-        return keys.write(caller, null, new Operation.Txn(conditions, operations, List.of()))
-                .thenCompose(done -> {
-                    OperationResult.Txn result = ConsulReader.result(done, OperationResult.Txn.class);
-                    if (!result.succeeded()) return CompletableFuture.completedFuture(Optional.empty());
-                    boolean changed = result.results().stream().anyMatch(ConsulTxnRunner::isChange);
-                    return toEntries(caller, done, changed ? done.revision() - 1 : done.revision())
-                            .thenApply(current -> {
-                                for (TxnStep step : guarded)
-                                    if (entries.containsKey(step.key()))
-                                        current.put(step.key(), entries.get(step.key()));
-                                return Optional.of(TxnEvaluator.evaluate(steps, current, Map.of(), done.revision())
-                                        .toOutcome(done.revision()));
-                            });
-                });
+        CommandResult done =
+                Futures.await(keys.write(caller, null, new Operation.Txn(conditions, operations, List.of())));
+        OperationResult.Txn result = ConsulReader.result(done, OperationResult.Txn.class);
+        if (!result.succeeded()) return Optional.empty();
+        boolean changed = result.results().stream().anyMatch(ConsulTxnRunner::isChange);
+        Map<Bytes, ConsulEntry> current = toEntries(caller, done, changed ? done.revision() - 1 : done.revision());
+        for (TxnStep step : guarded)
+            if (entries.containsKey(step.key())) current.put(step.key(), entries.get(step.key()));
+        return Optional.of(
+                TxnEvaluator.evaluate(steps, current, Map.of(), done.revision()).toOutcome(done.revision()));
     }
 
     private static boolean isChange(OperationResult result) {

@@ -10,7 +10,6 @@ import dev.attune.model.ErrorCode;
 import dev.attune.services.base.keyspace.ReadLevel;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import tools.jackson.databind.JsonNode;
 
 /** The route {@code /v1/txn}. */
@@ -26,10 +25,10 @@ final class TxnRoutes {
     }
 
     void mount(ConsulParameters table) {
-        table.add(Route.putAsync("/v1/txn", Permission.READ_KEYS, "consulTxn", this::run));
+        table.add(Route.put("/v1/txn", Permission.READ_KEYS, "consulTxn", this::run));
     }
 
-    private CompletableFuture<Reply> run(Request request) {
+    private Reply run(Request request) {
         JsonNode operations = Json.tree(request.body());
         if (!operations.isArray() && !operations.isNull())
             throw ConsulReplies.invalid("Failed to parse body (expected: an array)");
@@ -42,9 +41,8 @@ final class TxnRoutes {
         if (steps.stream().anyMatch(TxnStep::writes))
             return transactions
                     .run(request.principal(), steps, ReadLevel.LINEARIZABLE)
-                    .thenApply(TxnOutcome::toReply);
-        return transactions
-                .run(request.principal(), steps, ConsulParameters.parseReadLevel(request))
-                .thenApply(outcome -> status.addHeaders(request, outcome.toReply(), outcome.revision()));
+                    .toReply();
+        TxnOutcome outcome = transactions.run(request.principal(), steps, ConsulParameters.parseReadLevel(request));
+        return status.addHeaders(request, outcome.toReply(), outcome.revision());
     }
 }

@@ -31,6 +31,7 @@ final class ConfigWatcher {
 
     private final FollowedFiles files;
     private final MetadataStore metadata;
+    private final Executor workers;
     private final PushMessages pushMessages = new PushMessages();
     // A fleet shares one instance of a content, so its MD5 is computed once.
     private final Cache<FileContent, NacosConfig> converted = Caches.createForInstances(CONVERTED_MAX);
@@ -48,7 +49,8 @@ final class ConfigWatcher {
         void ended(AttuneException why);
     }
 
-    ConfigWatcher(FollowedFiles files, MetadataStore metadata) {
+    ConfigWatcher(FollowedFiles files, MetadataStore metadata, Executor workers) {
+        this.workers = workers;
         this.files = files;
         this.metadata = metadata;
     }
@@ -61,12 +63,16 @@ final class ConfigWatcher {
     CompletableFuture<Optional<NacosConfig>> read(Principal caller, Coordinate file, NacosCaller client) {
         return files.readFile(caller, client.instance(file), file.file()).thenCompose(update -> {
             if (!update.files().isEmpty()) return CompletableFuture.completedFuture(convert(file, update));
-            return metadata.findRenamed(caller, file, atLeast(update.revision()))
+            return findRenamed(caller, file, atLeast(update.revision()))
                     .thenCompose(renamed -> renamed.map(
                                     other -> files.readFile(caller, client.instance(other), other.file())
                                             .thenApply(found -> convert(other, found)))
                             .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
         });
+    }
+
+    private CompletableFuture<Optional<Coordinate>> findRenamed(Principal caller, Coordinate file, ReadLevel level) {
+        return CompletableFuture.supplyAsync(() -> metadata.findRenamed(caller, file, level), workers);
     }
 
     private static ReadLevel atLeast(long revision) {
@@ -163,7 +169,7 @@ final class ConfigWatcher {
             if (absent == null) return;
             dropRenamed();
             int started = generation;
-            metadata.findRenamed(caller, file, level)
+            findRenamed(caller, file, level)
                     .whenComplete((found, failure) -> run(() -> {
                         if (started != generation) return;
                         if (failure != null)

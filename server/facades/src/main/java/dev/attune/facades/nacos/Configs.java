@@ -154,7 +154,7 @@ final class Configs {
     /** Returns the file that holds a configuration, or would hold it. */
     Coordinate locate(Principal caller, ConfigKey key, ReadLevel level) {
         Coordinate file = places.file(key);
-        Optional<Coordinate> renamed = Futures.await(metadata.findRenamed(caller, file, level));
+        Optional<Coordinate> renamed = metadata.findRenamed(caller, file, level);
         return renamed.isEmpty()
                 ? file
                 : found(() -> files.read(caller, file, level)).isPresent() ? file : renamed.get();

@@ -9,20 +9,13 @@ import dev.attune.services.write.settings.FileNameListener;
 import dev.attune.services.write.settings.SettingsService;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 
-/**
- * Reads and writes {@link ConfigMetadata}. Thread-safe. {@code read}, {@code readAll} and {@code storeAfter} block, so
- * call them on a worker thread.
- */
+/** Reads and writes {@link ConfigMetadata}. Thread-safe; blocks, apart from {@link #watchRenamed}. */
 final class MetadataStore {
 
     private final SettingsService settings;
-    private final Executor workers;
 
-    MetadataStore(SettingsService settings, Executor workers) {
-        this.workers = workers;
+    MetadataStore(SettingsService settings) {
         this.settings = settings;
     }
 
@@ -36,16 +29,15 @@ final class MetadataStore {
     }
 
     /** Returns the file that an import made of this dataId by adding a suffix. */
-    CompletableFuture<Optional<Coordinate>> findRenamed(Principal caller, Coordinate original, ReadLevel level) {
-        return CompletableFuture.supplyAsync(() -> settings.filesStartingWith(caller, original, level), workers)
-                .thenApply(all -> all.entrySet().stream()
-                        .filter(each -> !each.getKey().equals(original.file())
-                                && ConfigMetadata.of(each.getValue())
-                                        .dataId(each.getKey())
-                                        .equals(original.file()))
-                        .findFirst()
-                        .map(each -> new Coordinate(
-                                original.environment(), original.application(), original.cluster(), each.getKey())));
+    Optional<Coordinate> findRenamed(Principal caller, Coordinate original, ReadLevel level) {
+        return settings.filesStartingWith(caller, original, level).entrySet().stream()
+                .filter(each -> !each.getKey().equals(original.file())
+                        && ConfigMetadata.of(each.getValue())
+                                .dataId(each.getKey())
+                                .equals(original.file()))
+                .findFirst()
+                .map(each -> new Coordinate(
+                        original.environment(), original.application(), original.cluster(), each.getKey()));
     }
 
     /** Watches the files that {@link #findRenamed} considers, and returns the action that ends the watch. */

@@ -67,8 +67,8 @@ public final class Nacos implements ForeignProtocol {
         NacosAddressMapper places =
                 new NacosAddressMapper(Names.require(ENVIRONMENT, settings.getOrDefault(ENVIRONMENT, "")));
         FileService files = services.files();
-        MetadataStore metadata = new MetadataStore(services.settings(), services.workers());
-        ConfigWatcher listening = new ConfigWatcher(new FollowedFiles(services), metadata);
+        MetadataStore metadata = new MetadataStore(services.settings());
+        ConfigWatcher listening = new ConfigWatcher(new FollowedFiles(services), metadata, services.workers());
         Configs configs = new Configs(files, services.publisher(), services.canaries(), listening, metadata, places);
         ConfigSearch search = new ConfigSearch(files, configs, metadata);
         NacosAuthenticator callers = new NacosAuthenticator(services.authorizer());

@@ -15,7 +15,6 @@ import dev.attune.services.files.read.FileService;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -39,34 +38,33 @@ final class EncryptionRoutes implements Routes {
 
     @Override
     public void mount(RouteTable table) {
-        table.add(Route.postAsync("/encrypt", Permission.KNOWN, "encrypt", request -> encrypt(request, everybody())));
-        table.add(Route.postAsync(
+        table.add(Route.post("/encrypt", Permission.KNOWN, "encrypt", request -> encrypt(request, everybody())));
+        table.add(Route.post(
                 "/encrypt/{name}/{profiles}",
                 Permission.KNOWN,
                 "encryptFor",
                 request -> encrypt(request, file(request.path("name")))));
-        table.add(Route.postAsync("/decrypt", Permission.KNOWN, "decrypt", request -> decrypt(request, everybody())));
-        table.add(Route.postAsync(
+        table.add(Route.post("/decrypt", Permission.KNOWN, "decrypt", request -> decrypt(request, everybody())));
+        table.add(Route.post(
                 "/decrypt/{name}/{profiles}",
                 Permission.KNOWN,
                 "decryptFor",
                 request -> decrypt(request, file(request.path("name")))));
-        table.add(Route.getAsync(
+        table.add(Route.get(
                 "/encrypt/status",
                 Permission.PUBLIC,
                 "encryptStatus",
-                request -> Reply.json(200, Json.object().put("status", "OK")).now()));
+                request -> Reply.json(200, Json.object().put("status", "OK"))));
         // Only the nodes have keys.
-        table.add(Route.getAsync(
+        table.add(Route.get(
                 "/key",
                 Permission.PUBLIC,
                 "key",
                 request -> Reply.json(
-                                404,
-                                Json.object()
-                                        .put("description", "No public key available")
-                                        .put("status", "NOT_FOUND"))
-                        .now()));
+                        404,
+                        Json.object()
+                                .put("description", "No public key available")
+                                .put("status", "NOT_FOUND"))));
     }
 
     private Coordinate everybody() {
@@ -81,7 +79,7 @@ final class EncryptionRoutes implements Routes {
         }
     }
 
-    private CompletableFuture<Reply> encrypt(Request request, Coordinate file) {
+    private Reply encrypt(Request request, Coordinate file) {
         return changed(request, text -> files.sealed(request.principal(), file, stripPrefixes(text)));
     }
 
@@ -97,7 +95,7 @@ final class EncryptionRoutes implements Routes {
         return value;
     }
 
-    private CompletableFuture<Reply> decrypt(Request request, Coordinate file) {
+    private Reply decrypt(Request request, Coordinate file) {
         try {
             return changed(
                     request,
@@ -106,11 +104,10 @@ final class EncryptionRoutes implements Routes {
         } catch (AttuneException e) {
             if (e.code() != ErrorCode.INVALID_ARGUMENT) throw e;
             return Reply.json(
-                            400,
-                            Json.object()
-                                    .put("description", "Text not encrypted with this key")
-                                    .put("status", "INVALID"))
-                    .now();
+                    400,
+                    Json.object()
+                            .put("description", "Text not encrypted with this key")
+                            .put("status", "INVALID"));
         }
     }
 
@@ -126,10 +123,9 @@ final class EncryptionRoutes implements Routes {
         return decoded.contains("\uFFFD") ? body : decoded; // replacement character: not UTF-8
     }
 
-    private static CompletableFuture<Reply> changed(Request request, Function<String, String> change) {
+    private static Reply changed(Request request, Function<String, String> change) {
         String text = readValue(request);
         if (text.isEmpty()) throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "body: empty (expected: a value)");
-        return Reply.bytes(200, "text/plain;charset=UTF-8", Bytes.utf8(change.apply(text)))
-                .now();
+        return Reply.bytes(200, "text/plain;charset=UTF-8", Bytes.utf8(change.apply(text)));
     }
 }

@@ -8,6 +8,7 @@ import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
+import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -54,7 +55,7 @@ public final class HealthRoutes implements Routes {
     private final Supplier<Optional<String>> staleness;
     private final Supplier<CompletableFuture<String>> metrics;
     /** Null until the first request for the OpenAPI document. */
-    private @Nullable CompletableFuture<Bytes> document;
+    private @Nullable Bytes document;
 
     /**
      * @param notReady empty if the node is ready, or else a one-line reason
@@ -72,17 +73,10 @@ public final class HealthRoutes implements Routes {
 
     @Override
     public void mount(RouteTable table) {
-        table.add(Route.getAsync(
-                        "/",
-                        Permission.PUBLIC,
-                        "home",
-                        request -> Reply.bytes(
-                                        200,
-                                        "text/html; charset=utf-8",
-                                        Bytes.utf8(HOME.replace("href=\"", "href=\"" + Pages.proxyPrefix(request))))
-                                .now())
+        table.add(Route.get("/", Permission.PUBLIC, "home", HealthRoutes::home)
                 .returns(200, "text/html")
                 .summary("What this is and where to go on, for people"));
+        // The probes and the metrics respond even while every worker is busy.
         table.add(Route.getAsync("/healthz", Permission.PUBLIC, "healthz", this::health)
                 .returns(200, "text/plain")
                 .summary("200 while the process is up"));
@@ -94,16 +88,17 @@ public final class HealthRoutes implements Routes {
                 .returns(200, "text/plain")
                 .summary("Metrics in the Prometheus text format"));
         // Built on first use: routes may be mounted after this one.
-        table.add(Route.getAsync(
-                        "/openapi.json",
-                        Permission.PUBLIC,
-                        "openapi",
-                        request -> openapi(table, Pages.proxyPrefix(request)))
+        table.add(Route.get("/openapi.json", Permission.PUBLIC, "openapi", request -> openapi(request, document(table)))
                 .returns(200, "application/json")
                 .summary("This document"));
-        table.add(Route.getAsync("/attune/v1/kv.proto", Permission.PUBLIC, "grpcDefinition", request -> definition())
+        table.add(Route.get("/attune/v1/kv.proto", Permission.PUBLIC, "grpcDefinition", request -> definition())
                 .returns(200, "text/plain")
                 .summary("The gRPC service on this port, in the protocol buffers language"));
+    }
+
+    private static Reply home(Request request) {
+        String page = HOME.replace("href=\"", "href=\"" + Pages.proxyPrefix(request));
+        return Reply.bytes(200, "text/html; charset=utf-8", Bytes.utf8(page));
     }
 
     private CompletableFuture<Reply> health(Request request) {
@@ -125,26 +120,26 @@ public final class HealthRoutes implements Routes {
                 .thenApply(text -> Reply.bytes(200, "text/plain; version=0.0.4; charset=utf-8", Bytes.utf8(text)));
     }
 
-    private static CompletableFuture<Reply> definition() {
+    private static Reply definition() {
         try (InputStream in = HealthRoutes.class.getResourceAsStream("/attune/v1/kv.proto")) {
             if (in == null) throw new AttuneException(ErrorCode.INTERNAL, "kv.proto: not in this build");
-            return Reply.bytes(200, "text/plain; charset=utf-8", Bytes.wrap(in.readAllBytes()))
-                    .now();
+            return Reply.bytes(200, "text/plain; charset=utf-8", Bytes.wrap(in.readAllBytes()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private synchronized CompletableFuture<Reply> openapi(RouteTable table, String prefix) {
-        if (document == null)
-            document = CompletableFuture.supplyAsync(() -> Json.write(OpenApi.document(table.routes())));
-        return document.thenApply(
-                json -> Reply.bytes(200, "application/json", prefix.isEmpty() ? json : addServer(json, prefix)));
+    private synchronized Bytes document(RouteTable table) {
+        if (document == null) document = Json.write(OpenApi.document(table.routes()));
+        return document;
     }
 
-    private static Bytes addServer(Bytes document, String url) {
+    private static Reply openapi(Request request, Bytes document) {
+        String prefix = Pages.proxyPrefix(request);
+        if (prefix.isEmpty()) return Reply.bytes(200, "application/json", document);
+        RequestMemory.announce(Json.estimateTreeBytes(document));
         ObjectNode json = (ObjectNode) Json.tree(document);
-        json.putArray("servers").addObject().put("url", url);
-        return Json.write(json);
+        json.putArray("servers").addObject().put("url", prefix);
+        return Reply.json(200, json);
     }
 }

@@ -322,6 +322,7 @@ final class ServicesTest {
         matrix.row("KeyService.revision/1", Permission.READ, keys::revision);
         matrix.row(
                 "KeyService.lastChanges/3", Permission.READ, by -> keys.lastChanges(by, List.of(KeyRange.key(KEY)), 1));
+        matrix.row("KeyService.measure/2", Permission.READ, by -> keys.measure(by, List.of(KeyRange.key(KEY))));
         matrix.row("KeyService.leases/1", Permission.READ, keys::leases);
     }
 

@@ -188,10 +188,19 @@ public final class KeyService {
 
     /** Returns for each range the newest revision up to {@code revision} that put or deleted one of its keys, or 0. */
     public CompletableFuture<List<Long>> lastChanges(Principal caller, List<KeyRange> ranges, long revision) {
+        return keyspace.lastChanges(confine(caller, ranges), revision);
+    }
+
+    /** Returns the size of the keys and values of these ranges in this node's state, without reading them. */
+    public CompletableFuture<Long> measure(Principal caller, List<KeyRange> ranges) {
+        return keyspace.measure(confine(caller, ranges));
+    }
+
+    private static List<KeyRange> confine(Principal caller, List<KeyRange> ranges) {
         caller.require(Permission.READ_KEYS);
         List<KeyRange> confined = ranges.stream().map(UserKeys::range).toList();
         confined.forEach(range -> KeyAccessChecker.require(caller, range, false));
-        return keyspace.lastChanges(confined, revision);
+        return confined;
     }
 
     /** Returns this node's latest revision. */

@@ -2,11 +2,8 @@ package dev.attune.server.membership;
 
 import dev.attune.consensus.MemberId;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +17,6 @@ public final class AdminTokenRecovery {
     private final ClusterBootstrap bootstrap;
     private final Path request;
     private final MemberId self;
-    private final AtomicBoolean inProgress = new AtomicBoolean();
 
     public AdminTokenRecovery(ClusterBootstrap bootstrap, Path dataDirectory, MemberId self) {
         this.bootstrap = bootstrap;
@@ -28,25 +24,15 @@ public final class AdminTokenRecovery {
         this.self = self;
     }
 
-    /** Handles a pending request. After a failure, the next call tries again. */
+    /** Handles a pending request; blocks. After a failure, the next call tries again. */
     public void poll() {
-        if (!inProgress.compareAndSet(false, true)) return;
-        CompletableFuture.completedFuture(request)
-                .thenCompose(file -> Files.exists(file) ? recover() : CompletableFuture.<Void>completedFuture(null))
-                .whenComplete((done, failure) -> {
-                    if (failure != null) LOG.warn("event=token-recovery-failed reason=\"{}\"", failure.getMessage());
-                    inProgress.set(false);
-                });
-    }
-
-    private CompletableFuture<Void> recover() {
-        return bootstrap.recoverAdministrator("data-directory:" + self).thenRun(() -> {
+        if (!Files.exists(request)) return;
+        try {
+            bootstrap.recoverAdministrator("data-directory:" + self);
             LOG.warn("event=admin-token-recovered request={}", request);
-            try {
-                Files.deleteIfExists(request);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+            Files.deleteIfExists(request);
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("event=token-recovery-failed reason=\"{}\"", e.getMessage());
+        }
     }
 }

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,10 +24,9 @@ public final class ClientGate {
     private final Supplier<Optional<String>> removal;
     private final Supplier<List<String>> missingKeys;
     private final Runnable closeStreams;
-    private final AtomicBoolean running = new AtomicBoolean();
     private volatile Optional<String> refusal = Optional.empty();
     private volatile Optional<String> stall = Optional.empty();
-    // Guarded by running.
+    // Used only by the rounds.
     private final ReadinessRule rule = new ReadinessRule(false);
 
     /**
@@ -53,33 +50,25 @@ public final class ClientGate {
         return stall.or(() -> refusal);
     }
 
-    /** Decides again, unless the last round is still running. Called once a second. */
+    /** Decides again; blocks. Called once a second, by one thread. */
     public void runRound() {
-        if (!running.compareAndSet(false, true)) return;
-        CompletableFuture.completedFuture(null)
-                .thenCompose(start -> decide())
-                .thenAccept(this::setRefusal)
-                .whenComplete((done, failure) -> running.set(false));
+        setRefusal(removal.get().or(this::decide));
     }
 
-    private CompletableFuture<Optional<String>> decide() {
-        Optional<String> removed = removal.get();
-        if (removed.isPresent()) return CompletableFuture.completedFuture(removed);
+    private Optional<String> decide() {
         ClusterStatus status = cluster.status();
         List<String> missing = missingKeys.get();
         if (missing.isEmpty() && !status.drained().contains(status.log().self())) {
             rule.observe(false, ReadinessRule.Peers.NOT_READY);
-            return CompletableFuture.completedFuture(Optional.empty());
+            return Optional.empty();
         }
-        return cluster.health().thenApply(health -> {
-            Optional<String> reason = findReason(status, health, missing);
-            Set<MemberId> voters = status.log().membership().voters();
-            long unreachable =
-                    voters.stream().filter(each -> !health.containsKey(each)).count();
-            boolean refuses =
-                    rule.observe(true, ReadinessRule.Peers.of(reason.isPresent(), voters.size(), unreachable));
-            return refuses ? reason.or(() -> refusal) : Optional.empty();
-        });
+        Map<MemberId, MemberHealth> health = cluster.health();
+        Optional<String> reason = findReason(status, health, missing);
+        Set<MemberId> voters = status.log().membership().voters();
+        long unreachable =
+                voters.stream().filter(each -> !health.containsKey(each)).count();
+        boolean refuses = rule.observe(true, ReadinessRule.Peers.of(reason.isPresent(), voters.size(), unreachable));
+        return refuses ? reason.or(() -> refusal) : Optional.empty();
     }
 
     private static Optional<String> findReason(

@@ -4,8 +4,8 @@ import dev.attune.access.Role;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import dev.attune.model.kv.OperationResult;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.server.datadir.PrivateFile;
 import dev.attune.services.auth.TokenRecord;
@@ -18,8 +18,6 @@ import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.services.node.upgrade.StoredLevel;
 import dev.attune.services.node.upgrade.SwitchedKeysStep;
-import dev.attune.store.Command;
-import dev.attune.store.CommandResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,16 +27,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Writes what the store needs before a node serves. The first leader writes the cluster id and the first administrator
- * token, and each node writes its own addresses.
+ * token, and each node writes its own addresses. The methods block.
  */
 public final class ClusterBootstrap {
     /** The lifetime of a generated administrator token, which leaves time to create a permanent one. */
@@ -47,7 +42,7 @@ public final class ClusterBootstrap {
     /** The key of the cluster id. */
     public static final Bytes CLUSTER_ID = SystemKeys.of("cluster/id");
 
-    private final Keyspace keyspace;
+    private final KeyspaceClient store;
     private final Path tokenFile;
     private final Optional<String> givenToken;
     private final Clock clock;
@@ -57,61 +52,49 @@ public final class ClusterBootstrap {
      * @param givenToken the first administrator token, chosen by the operator; it does not expire
      */
     public ClusterBootstrap(Keyspace keyspace, Path tokenFile, Optional<String> givenToken, Clock clock) {
-        this.keyspace = keyspace;
+        this.store = new KeyspaceClient(keyspace);
         this.tokenFile = tokenFile;
         this.givenToken = givenToken;
         this.clock = clock;
     }
 
-    /** Initialises the cluster unless that was done; completes with whether this call created the first token. */
-    public CompletableFuture<Boolean> initialise() {
-        return read(KeyRange.key(CLUSTER_ID)).thenCompose(found -> {
-            if (!found.keyValues().isEmpty()) return CompletableFuture.completedFuture(false);
-            return read(KeyRange.key(RestoreService.PREDECESSORS))
-                    .thenCompose(restored -> restored.keyValues().isEmpty()
-                            ? initialiseEmptyCluster()
-                            : assignClusterId(List.of()).thenApply(won -> false));
-        });
-    }
-
-    private CompletableFuture<Boolean> initialiseEmptyCluster() {
+    /** Initialises the cluster unless that was done. Returns whether this call created the first token. */
+    public boolean initialise() {
+        if (read(CLUSTER_ID).isPresent()) return false;
+        if (read(RestoreService.PREDECESSORS).isPresent()) {
+            assignClusterId();
+            return false;
+        }
         TokenRecord record = givenToken.map(this::permanentToken).orElseGet(this::temporaryToken);
-        return assignClusterId(List.of(
-                        Operation.Put.of(record.key(), record.value()),
-                        audit(record, "bootstrap"),
-                        StoredLevel.put(StoredLevel.MIGRATED),
-                        SwitchedKeysStep.markDone()))
-                .thenApply(won -> {
-                    if (!won && givenToken.isEmpty()) removeToken();
-                    return won;
-                });
+        boolean won = assignClusterId(
+                Operation.Put.of(record.key(), record.value()),
+                audit(record, "bootstrap"),
+                StoredLevel.put(StoredLevel.MIGRATED),
+                SwitchedKeysStep.markDone());
+        if (!won && givenToken.isEmpty()) removeToken();
+        return won;
     }
 
-    /** Completes with false, and writes nothing, if the cluster already has an id. */
-    private CompletableFuture<Boolean> assignClusterId(List<Operation> attached) {
-        List<Operation> writes = new ArrayList<>(attached);
-        writes.add(0, Operation.Put.of(CLUSTER_ID, Bytes.utf8(UUID.randomUUID().toString())));
-        Operation txn = new Operation.Txn(List.of(Compare.absent(CLUSTER_ID)), writes, List.of());
-        return keyspace.write(new Command.Mutate(null, txn)).thenApply(ClusterBootstrap::succeeded);
+    /** Returns false, and writes nothing, if the cluster already has an id. */
+    private boolean assignClusterId(Operation... attached) {
+        List<Operation> writes = new ArrayList<>(List.of(attached));
+        writes.addFirst(
+                Operation.Put.of(CLUSTER_ID, Bytes.utf8(UUID.randomUUID().toString())));
+        return store.runWithoutListLimit(new Operation.Txn(List.of(Compare.absent(CLUSTER_ID)), writes, List.of()))
+                .succeeded();
     }
 
     /**
      * Writes a temporary administrator token if no valid one exists. The operator's token is never registered again, because it may
      * have been revoked.
      */
-    public CompletableFuture<Void> ensureAdministrator(Executor workers) {
-        return CompletableFuture.supplyAsync(this::hasAdministrator, workers)
-                .thenCompose(valid -> valid ? CompletableFuture.completedFuture(null) : addAdministrator("bootstrap"));
-    }
-
-    private boolean hasAdministrator() {
+    public void ensureAdministrator() {
         AtomicBoolean valid = new AtomicBoolean();
-        new KeyspaceClient(keyspace)
-                .each(KeyRange.prefix(TokenRecord.folder()), Integer.MAX_VALUE, ReadLevel.LINEARIZABLE, stored -> {
-                    TokenRecord token = TokenRecord.of(stored.key(), stored.value());
-                    if (token.isAdministratorToken() && !token.isExpired(clock.millis())) valid.set(true);
-                });
-        return valid.get();
+        store.each(KeyRange.prefix(TokenRecord.folder()), Integer.MAX_VALUE, ReadLevel.LINEARIZABLE, stored -> {
+            TokenRecord token = TokenRecord.of(stored.key(), stored.value());
+            if (token.isAdministratorToken() && !token.isExpired(clock.millis())) valid.set(true);
+        });
+        if (!valid.get()) addAdministrator("bootstrap");
     }
 
     /**
@@ -119,15 +102,14 @@ public final class ClusterBootstrap {
      *
      * @param author the name in the audit record
      */
-    CompletableFuture<Void> recoverAdministrator(String author) {
-        return read(KeyRange.key(CLUSTER_ID)).thenCompose(reachable -> addAdministrator(author));
+    void recoverAdministrator(String author) {
+        store.readRevision(ReadLevel.LINEARIZABLE);
+        addAdministrator(author);
     }
 
-    private CompletableFuture<Void> addAdministrator(String author) {
+    private void addAdministrator(String author) {
         TokenRecord record = temporaryToken();
-        Operation both = new Operation.Txn(
-                List.of(), List.of(Operation.Put.of(record.key(), record.value()), audit(record, author)), List.of());
-        return keyspace.write(new Command.Mutate(null, both)).thenAccept(KeyspaceClient::present);
+        write(Operation.Put.of(record.key(), record.value()), audit(record, author));
     }
 
     private Operation audit(TokenRecord made, String author) {
@@ -147,23 +129,19 @@ public final class ClusterBootstrap {
                 token, TokenRecord.BOOTSTRAP, Role.ADMIN, now, now + FIRST_TOKEN_LIFETIME.toMillis());
     }
 
-    /** Stores this node's addresses unless they are current, and completes when they are committed. */
-    public CompletableFuture<Void> announce(Member self) {
-        return read(KeyRange.key(Member.key(self.id()))).thenCompose(found -> {
-            if (found.keyValues().stream().anyMatch(kv -> kv.value().equals(self.value())))
-                return CompletableFuture.completedFuture(null);
-            Operation put = Operation.Put.of(Member.key(self.id()), self.value());
-            return keyspace.write(new Command.Mutate(null, put)).thenApply(done -> null);
-        });
+    /** Stores this node's addresses unless they are current. */
+    public void announce(Member self) {
+        Bytes key = Member.key(self.id());
+        if (read(key).filter(stored -> stored.value().equals(self.value())).isEmpty())
+            write(Operation.Put.of(key, self.value()));
     }
 
-    private CompletableFuture<OperationResult.Range> read(KeyRange range) {
-        return keyspace.read(Operation.Range.of(range), ReadLevel.LINEARIZABLE)
-                .thenApply(done -> (OperationResult.Range) Objects.requireNonNull(done.result()));
+    private Optional<KeyValue> read(Bytes key) {
+        return store.one(key, ReadLevel.LINEARIZABLE);
     }
 
-    private static boolean succeeded(CommandResult done) {
-        return done.result() instanceof OperationResult.Txn txn && txn.succeeded();
+    private void write(Operation... writes) {
+        store.runWithoutListLimit(new Operation.Txn(List.of(), List.of(writes), List.of()));
     }
 
     private void writeToken(String token) {

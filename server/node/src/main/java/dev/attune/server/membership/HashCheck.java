@@ -6,12 +6,13 @@ import dev.attune.consensus.ReplicatedLog;
 import dev.attune.server.state.HashTrail;
 import dev.attune.server.state.Quarantine;
 import dev.attune.server.state.StateHost;
+import dev.attune.services.base.concurrent.BlockingCalls;
 import dev.attune.store.StateHash;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,21 +36,14 @@ public final class HashCheck {
         this.quarantine = quarantine;
     }
 
-    /** Queries every other voter once, and evaluates the hashes when all have responded or failed. */
-    public CompletableFuture<Void> run() {
+    /** Queries every other voter once, and evaluates the hashes when all have responded or failed. Blocks. */
+    public void run() {
         LogStatus status = log.status();
-        Map<MemberId, List<HashTrail.Mark>> answers = new ConcurrentHashMap<>();
-        List<CompletableFuture<Void>> calls = status.membership().keepers().stream()
-                .filter(each -> !each.equals(status.self()))
-                .map(each -> peers.marks(each).thenAccept(marks -> answers.put(each, marks)))
-                .map(call -> call.exceptionally(unreachable -> null))
-                .toList();
-        return CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new))
-                .thenRun(() -> evaluate(status, host.marks(), answers));
-    }
-
-    private void evaluate(LogStatus status, List<HashTrail.Mark> own, Map<MemberId, List<HashTrail.Mark>> answers) {
-        Verdict verdict = verdict(own, answers, status.membership().keepers().size());
+        Set<MemberId> others = new TreeSet<>(status.membership().keepers());
+        others.remove(status.self());
+        Map<MemberId, List<HashTrail.Mark>> answers = BlockingCalls.gather(others, peers::marks);
+        Verdict verdict =
+                verdict(host.marks(), answers, status.membership().keepers().size());
         if (verdict == Verdict.EQUAL) return;
         String reason = verdict == Verdict.MINORITY
                 ? "its state differs from the majority's"

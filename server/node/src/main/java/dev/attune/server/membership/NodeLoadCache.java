@@ -41,14 +41,12 @@ public final class NodeLoadCache {
     public List<NodeLoad> get() {
         long age = System.nanoTime() - loadedNanos;
         if (enabled && age > REFRESH_NANOS && refreshing.compareAndSet(false, true))
-            CompletableFuture.supplyAsync(cluster::health, executor)
-                    .thenCompose(health -> health)
-                    .thenAcceptAsync(this::store, executor)
-                    .whenComplete((done, failure) -> refreshing.set(false));
+            CompletableFuture.runAsync(this::refresh, executor).whenComplete((done, failure) -> refreshing.set(false));
         return age < VALID_NANOS ? loads : List.of();
     }
 
-    private void store(Map<MemberId, MemberHealth> health) {
+    private void refresh() {
+        Map<MemberId, MemberHealth> health = cluster.health();
         ClusterStatus status = cluster.status();
         Membership members = status.log().membership();
         loads = status.members().stream()

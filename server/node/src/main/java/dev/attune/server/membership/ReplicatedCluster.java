@@ -17,13 +17,17 @@ import dev.attune.services.base.cluster.ClusterStatus;
 import dev.attune.services.base.cluster.DrainService;
 import dev.attune.services.base.cluster.Member;
 import dev.attune.services.base.cluster.MemberHealth;
+import dev.attune.services.base.concurrent.BlockingCalls;
+import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.Keyspace;
+import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.storage.snapshot.CheckedSnapshotWriter;
 import dev.attune.storage.snapshot.SnapshotHeader;
 import dev.attune.store.Command;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +35,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -86,17 +89,14 @@ public final class ReplicatedCluster implements ClusterOperations {
     }
 
     @Override
-    public CompletableFuture<Map<MemberId, MemberHealth>> health() {
+    public Map<MemberId, MemberHealth> health() {
         LogStatus now = log.status();
-        Map<MemberId, MemberHealth> answers = new ConcurrentHashMap<>(Map.of(now.self(), own.health()));
+        Map<MemberId, MemberHealth> answers = new HashMap<>(Map.of(now.self(), own.health()));
         Set<MemberId> others = new TreeSet<>(now.membership().voters());
         others.addAll(now.membership().learners());
         others.remove(now.self());
-        List<CompletableFuture<Void>> calls = others.stream()
-                .map(each -> peers.health(each).thenAccept(health -> answers.put(each, health)))
-                .map(call -> call.exceptionally(unreachable -> null))
-                .toList();
-        return CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new)).thenApply(done -> Map.copyOf(answers));
+        answers.putAll(BlockingCalls.gather(others, peers::health));
+        return answers;
     }
 
     /** Returns the cluster id; empty before the cluster is initialized. */
@@ -110,69 +110,61 @@ public final class ReplicatedCluster implements ClusterOperations {
     }
 
     @Override
-    public CompletableFuture<Void> addLearner(Member member) {
-        return add(member, new MembershipChange.AddLearner(member.id()));
+    public void addLearner(Member member) {
+        add(member, new MembershipChange.AddLearner(member.id()));
     }
 
     @Override
-    public CompletableFuture<Void> addWitness(Member member) {
-        return add(member, new MembershipChange.AddWitness(member.id()));
+    public void addWitness(Member member) {
+        add(member, new MembershipChange.AddWitness(member.id()));
     }
 
     /**
      * Adds a member. Adding a learner again with the same address succeeds, because the first response may have been
      * lost. Any other existing member is refused, so that its address cannot change.
      */
-    private CompletableFuture<Void> add(Member member, MembershipChange addition) {
-        Operation known = Operation.Range.of(KeyRange.key(Member.key(member.id())));
-        return keyspace.read(known, ReadLevel.LINEARIZABLE).thenCompose(done -> {
-            OperationResult.Range found = (OperationResult.Range) Objects.requireNonNull(done.result());
-            Membership now = log.status().membership();
-            if (now.contains(member.id())) return again(member, addition, now, found);
-            Operation put = Operation.Put.of(Member.key(member.id()), member.value());
-            return keyspace.write(new Command.Mutate(null, put)).thenCompose(written -> change(addition));
-        });
-    }
-
-    private static CompletableFuture<Void> again(
-            Member member, MembershipChange addition, Membership now, OperationResult.Range found) {
-        String address = found.keyValues().stream()
+    private void add(Member member, MembershipChange addition) {
+        String address = new KeyspaceClient(keyspace)
+                .one(Member.key(member.id()), ReadLevel.LINEARIZABLE)
                 .map(each -> Member.of(each.key(), each.value()).peerAddress())
-                .findFirst()
                 .orElse("");
+        Membership now = log.status().membership();
+        if (!now.contains(member.id())) {
+            Futures.await(keyspace.write(
+                    new Command.Mutate(null, Operation.Put.of(Member.key(member.id()), member.value()))));
+            change(addition);
+            return;
+        }
         boolean sameKind = now.witnesses().contains(member.id()) == addition instanceof MembershipChange.AddWitness;
-        if (now.learners().contains(member.id()) && sameKind && address.equals(member.peerAddress()))
-            return CompletableFuture.completedFuture(null);
-        return CompletableFuture.failedFuture(new AttuneException(
+        if (now.learners().contains(member.id()) && sameKind && address.equals(member.peerAddress())) return;
+        throw new AttuneException(
                 ErrorCode.ALREADY_EXISTS,
                 "Member " + member.id() + " takes part already" + (address.isEmpty() ? "" : ", at " + address)
                         + ". Give the new node a name that was never used, by --id; or take the old one out first:"
-                        + " attune cluster remove " + member.id()));
+                        + " attune cluster remove " + member.id());
     }
 
     @Override
-    public CompletableFuture<Void> promote(MemberId member) {
+    public void promote(MemberId member) {
         if (own.members().stream()
                 .anyMatch(
                         known -> known.id().equals(member) && known.placement().replica()))
-            return CompletableFuture.failedFuture(new AttuneException(
+            throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
-                    member + " is a read replica. To promote it, first restart it without --replica."));
-        return change(new MembershipChange.Promote(member));
+                    member + " is a read replica. To promote it, first restart it without --replica.");
+        change(new MembershipChange.Promote(member));
     }
 
     @Override
-    public CompletableFuture<Void> remove(MemberId member) {
+    public void remove(MemberId member) {
         List<Operation> deletions = List.of(Operation.Delete.of(Member.key(member)), DrainService.clearMark(member));
-        Command forget = new Command.Mutate(null, new Operation.Txn(List.of(), deletions, List.of()));
-        return change(new MembershipChange.Remove(member))
-                .thenCompose(done -> keyspace.write(forget))
-                .thenApply(done -> null);
+        change(new MembershipChange.Remove(member));
+        new KeyspaceClient(keyspace).runWithoutListLimit(new Operation.Txn(List.of(), deletions, List.of()));
     }
 
     @Override
-    public CompletableFuture<Void> transferLeadership(MemberId to) {
-        return atLeader(() -> log.transferLeadership(to), leader -> peers.transfer(leader, to));
+    public void transferLeadership(MemberId to) {
+        atLeader(() -> log.transferLeadership(to), leader -> peers.transfer(leader, to));
     }
 
     @Override
@@ -190,17 +182,17 @@ public final class ReplicatedCluster implements ClusterOperations {
         }
     }
 
-    private CompletableFuture<Void> change(MembershipChange change) {
-        return atLeader(() -> log.changeMembership(change), leader -> peers.change(leader, change));
+    private void change(MembershipChange change) {
+        atLeader(() -> log.changeMembership(change), leader -> peers.change(leader, change));
     }
 
-    private CompletableFuture<Void> atLeader(
-            Supplier<CompletableFuture<Void>> here, Function<MemberId, CompletableFuture<Void>> there) {
+    private void atLeader(Supplier<CompletableFuture<Void>> here, Function<MemberId, CompletableFuture<Void>> there) {
         LogStatus status = log.status();
-        if (status.isLeader()) return here.get();
-        Optional<MemberId> leader = status.leader().filter(each -> !each.equals(status.self()));
-        return leader.map(there)
-                .orElseGet(() -> CompletableFuture.failedFuture(
-                        new AttuneException(ErrorCode.UNAVAILABLE, "No leader is known.")));
+        Futures.await(
+                status.isLeader()
+                        ? here.get()
+                        : there.apply(status.leader()
+                                .filter(each -> !each.equals(status.self()))
+                                .orElseThrow(() -> new AttuneException(ErrorCode.UNAVAILABLE, "No leader is known."))));
     }
 }

@@ -100,7 +100,6 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
@@ -234,7 +233,7 @@ public final class AttuneNode implements AutoCloseable {
                         ? Optional.of(MemberHealth.Upkeep.CATCHING_UP)
                         : Optional.empty())
                 .or(upgrade::findWait));
-        core.threads().timer().scheduleWithFixedDelay(gate::runRound, 0, 1, TimeUnit.SECONDS);
+        LeaderTasks.onEveryNode(core.threads()).repeat(1_000, "client-gate", gate::runRound);
         core.threads()
                 .watchdog()
                 .scheduleWithFixedDelay(
@@ -266,8 +265,8 @@ public final class AttuneNode implements AutoCloseable {
         ready.thenRun(() ->
                 core.threads().backups().scheduleWithFixedDelay(keyTransfer::fetchIfNeeded, 0, 1, TimeUnit.SECONDS));
         AdminTokenRecovery recovery = new AdminTokenRecovery(bootstrap, options.dataDirectory(), options.id());
-        ready.thenRun(() -> core.threads().timer().scheduleWithFixedDelay(recovery::poll, 0, 1, TimeUnit.SECONDS));
-        prepare();
+        ready.thenRun(() -> LeaderTasks.onEveryNode(core.threads()).repeat(1_000, "token-recovery", recovery::poll));
+        core.threads().background().execute(this::prepare);
     }
 
     /**
@@ -495,46 +494,23 @@ public final class AttuneNode implements AutoCloseable {
 
     /** Retries until it succeeds: the leader initializes the cluster, and then each node stores its addresses and migrates old data. */
     private void prepare() {
-        if (closed) return;
-        CompletableFuture<Boolean> initialised;
+        while (!closed && !tryPrepare()) Futures.sleep(RETRY_MILLIS);
+    }
+
+    private boolean tryPrepare() {
         try {
-            initialised = core.status().isLeader() ? bootstrap.initialise() : CompletableFuture.completedFuture(false);
-            initialised
-                    .thenCompose(first ->
-                            core.clusterId().isEmpty() || core.status().role() == LogStatus.Role.REPAIRING
-                                    ? CompletableFuture.failedFuture(new IllegalStateException("not ready yet"))
-                                    : core.catchUp()
-                                            .thenCompose(current -> receiveKeys())
-                                            .thenRunAsync(
-                                                    () -> upgrade.run(migration, this::announce),
-                                                    core.threads().background())
-                                            .thenCompose(done -> bootstrap.ensureAdministrator(
-                                                    core.threads().background()))
-                                            .thenApply(done -> first))
-                    .whenComplete((first, failure) -> {
-                        if (failure == null) ready.complete(first);
-                        else again();
-                    });
+            boolean first = core.status().isLeader() && bootstrap.initialise();
+            if (core.clusterId().isEmpty() || core.status().role() == LogStatus.Role.REPAIRING) return false;
+            core.catchUp();
+            if (awaitsKeys) keyTransfer.fetch(core.status().leader());
+            awaitsKeys = false;
+            upgrade.run(migration, () -> bootstrap.announce(options.self(peerPort(), apiPort)));
+            bootstrap.ensureAdministrator();
+            ready.complete(first);
+            return true;
         } catch (RuntimeException e) {
-            // Any failure is retried, and the node is not ready meanwhile.
-            again();
-        }
-    }
-
-    private void announce() {
-        Futures.await(bootstrap.announce(options.self(peerPort(), apiPort)));
-    }
-
-    private CompletableFuture<Void> receiveKeys() {
-        if (!awaitsKeys) return CompletableFuture.completedFuture(null);
-        return keyTransfer.fetchFromLeader().thenRun(() -> awaitsKeys = false);
-    }
-
-    private void again() {
-        try {
-            core.threads().timer().schedule(this::prepare, RETRY_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            ready.completeExceptionally(e);
+            LOG.debug("event=node-not-prepared", e);
+            return false;
         }
     }
 

@@ -107,7 +107,7 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
                 VOTE_SERVICE,
                 (from, message) -> voters.respond(Bytes.wrap(message)).thenApply(Bytes::unsafeArray));
         core.threads().timer().scheduleWithFixedDelay(voters::expire, 5, 5, TimeUnit.SECONDS);
-        core.threads().timer().scheduleWithFixedDelay(announcer::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        new LeaderTasks(core.threads(), () -> !stopped).repeat(TICK_MILLIS, "instance-announcements", announcer::tick);
     }
 
     private void startCensus() {

@@ -78,7 +78,7 @@ final class MemberProblems implements ProblemSource {
         others.remove(status.log().self());
         Map<MemberId, CompletableFuture<Optional<LocalProblems>>> calls = new TreeMap<>();
         others.forEach(each -> calls.put(each, query(each)));
-        Map<MemberId, MemberHealth> health = Futures.await(core.cluster().health());
+        Map<MemberId, MemberHealth> health = core.cluster().health();
 
         List<OpenProblem> found = new ArrayList<>();
         for (Finding each : Diagnosis.of(

@@ -15,10 +15,10 @@ import dev.attune.server.keyspace.NodeLeases;
 import dev.attune.server.keyspace.ReplicatedKeyspace;
 import dev.attune.server.keyspace.RevisionWaiters;
 import dev.attune.server.membership.AddressTable;
-import dev.attune.server.membership.ClusterBootstrap;
 import dev.attune.server.membership.HashCheck;
 import dev.attune.server.membership.LeaderLog;
 import dev.attune.server.membership.LeaderSearch;
+import dev.attune.server.membership.LeaderTasks;
 import dev.attune.server.membership.LeaderlessMonitor;
 import dev.attune.server.membership.NodeLoadCache;
 import dev.attune.server.membership.PeerCalls;
@@ -176,7 +176,7 @@ public final class NodeCore implements AutoCloseable {
         leases = new NodeLeases(host, log, peers, clock, threads.readers());
         LocalCallHandler answers = new LocalCallHandler(leases, parts.addresses());
         cluster = new ReplicatedCluster(host, log, peers, keyspace, answers, this::findAlarm, parts.networkId());
-        loads = new NodeLoadCache(cluster, threads.readers());
+        loads = new NodeLoadCache(cluster, threads.background());
         stalls = new StallMonitor(log, host::revision, peers, parts.disk(), threads.background());
         leaderless = new LeaderlessMonitor(log::status, peers, addresses, threads.background());
         peers.serve(answers, threads.readers());
@@ -192,7 +192,7 @@ public final class NodeCore implements AutoCloseable {
         leases.start(threads.timer());
         followMembers(parts.addresses());
         HashCheck check = new HashCheck(host, log, peers, quarantine);
-        threads.timer().scheduleWithFixedDelay(check::run, HASH_CHECK_SECONDS, HASH_CHECK_SECONDS, TimeUnit.SECONDS);
+        LeaderTasks.onEveryNode(threads).every(HASH_CHECK_SECONDS, "hash-check", check::run);
         LeaderLog leaders = new LeaderLog();
         threads.timer().scheduleWithFixedDelay(() -> leaders.observe(log.status()), 1, 1, TimeUnit.SECONDS);
         FullDiskMonitor disk = new FullDiskMonitor(room);
@@ -346,12 +346,10 @@ public final class NodeCore implements AutoCloseable {
         return caughtUp ? Optional.empty() : Optional.of(MemberHealth.Upkeep.CATCHING_UP);
     }
 
-    /** Completes when this node has applied all writes that were committed before the call. A voter is not ready until that has happened once. */
-    CompletableFuture<Void> catchUp() {
-        return new KeyspaceClient(keyspace)
-                .async()
-                .one(ClusterBootstrap.CLUSTER_ID, ReadLevel.LINEARIZABLE)
-                .thenRun(() -> caughtUp = true);
+    /** Waits until this node has applied all writes that were committed before the call. A voter is not ready until that has happened once. */
+    void catchUp() {
+        new KeyspaceClient(keyspace).readRevision(ReadLevel.LINEARIZABLE);
+        caughtUp = true;
     }
 
     boolean hasCaughtUp() {

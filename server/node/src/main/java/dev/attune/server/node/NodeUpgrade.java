@@ -55,7 +55,7 @@ final class NodeUpgrade {
             throw e;
         }
         // A follower can acknowledge a write before it has applied it.
-        core.catchUp().join();
+        core.catchUp();
         migrated = true;
     }
 

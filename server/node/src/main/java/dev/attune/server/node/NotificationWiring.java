@@ -1,6 +1,7 @@
 package dev.attune.server.node;
 
 import dev.attune.http.RouteTable;
+import dev.attune.server.membership.LeaderTasks;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.files.secrets.Secrets;
 import dev.attune.services.notify.NotificationRoutes;
@@ -10,7 +11,6 @@ import dev.attune.services.notify.delivery.NotificationMetrics;
 import dev.attune.services.notify.delivery.NotificationSender;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /** Connects notifications to a node. */
 final class NotificationWiring {
@@ -26,16 +26,12 @@ final class NotificationWiring {
         NotificationLoop loop = new NotificationLoop(
                 new NotificationLoop.Dependencies(
                         core.keyspace(),
-                        core.threads().background(),
                         () -> core.status().isLeader(),
                         clock,
                         core.host().memory()),
                 sender,
                 metrics);
-        core.threads()
-                .timer()
-                .scheduleWithFixedDelay(
-                        loop::tick, NotificationLoop.TICK_MILLIS, NotificationLoop.TICK_MILLIS, TimeUnit.MILLISECONDS);
+        LeaderTasks.onEveryNode(core.threads()).repeat(NotificationLoop.TICK_MILLIS, "notifications", loop::tick);
         return metrics;
     }
 }

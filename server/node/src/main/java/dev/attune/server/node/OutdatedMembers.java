@@ -5,7 +5,6 @@ import dev.attune.consensus.MemberId;
 import dev.attune.server.keyspace.FormatGate;
 import dev.attune.services.base.cluster.DataFormat;
 import dev.attune.services.base.cluster.MemberHealth;
-import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.services.base.problems.OpenProblem;
@@ -20,8 +19,7 @@ import java.util.function.Supplier;
 record OutdatedMembers(FormatGate gate, Supplier<Map<MemberId, MemberHealth>> health) implements ProblemSource {
     static OutdatedMembers of(NodeCore core) {
         return new OutdatedMembers(
-                new FormatGate(new KeyspaceClient(core.keyspace()), core::status),
-                () -> Futures.await(core.cluster().health()));
+                new FormatGate(new KeyspaceClient(core.keyspace()), core::status), core.cluster()::health);
     }
 
     /**

@@ -104,7 +104,7 @@ final class ProblemWiring {
     void addSubscriptions(SubscriptionService subscriptions) {
         DeniedSecretMonitor secrets = new DeniedSecretMonitor(instances, subscriptions, core.keyspace());
         local.add("secrets", secrets);
-        new LeaderTasks(core.threads(), () -> true).every(ROUND_SECONDS, "denied-secrets", secrets::runRound);
+        LeaderTasks.onEveryNode(core.threads()).every(ROUND_SECONDS, "denied-secrets", secrets::runRound);
     }
 
     ProblemMonitor monitor() {
@@ -121,7 +121,7 @@ final class ProblemWiring {
     void mount(RouteTable table, LeaderTasks leader) {
         new ProblemRoutes(new ProblemService(monitor)).mount(table);
         table.onMissingUpgrade(() -> upgrades.record(clock.millis()));
-        LeaderTasks everyNode = new LeaderTasks(core.threads(), () -> true);
+        LeaderTasks everyNode = LeaderTasks.onEveryNode(core.threads());
         everyNode.every(ROUND_SECONDS, "problem-search", monitor::refresh);
         everyNode.every(
                 1,

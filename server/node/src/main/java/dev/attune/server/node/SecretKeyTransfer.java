@@ -49,21 +49,16 @@ final class SecretKeyTransfer {
         return CompletableFuture.completedFuture(file.keys().format().getBytes(UTF_8));
     }
 
-    /** Fetches the leader's keys for a joining node. Never fails: {@link #fetchIfNeeded} tries again. */
-    CompletableFuture<Void> fetchFromLeader() {
-        return CompletableFuture.runAsync(
-                () -> fetch(core.status().leader()), core.threads().background());
-    }
-
     /** Fetches the keys of a member that has those which current releases need. Blocks. */
     void fetchIfNeeded() {
         if (file.missingKeys().isEmpty() || !file.isAbsent()) return;
-        var health = Futures.await(core.cluster().health());
+        var health = core.cluster().health();
         fetch(Substitutes.findKeyHolders(core.status().self(), core.cluster().status(), health).stream()
                 .findFirst());
     }
 
-    private synchronized void fetch(Optional<MemberId> holder) {
+    /** Fetches the keys of a member; blocks. Never fails: {@link #fetchIfNeeded} tries again. */
+    synchronized void fetch(Optional<MemberId> holder) {
         if (!confidential || !file.isAbsent() || holder.isEmpty()) return;
         try {
             byte[] lines = Futures.await(transport.call(holder.get(), SERVICE, new byte[0], TIMEOUT));

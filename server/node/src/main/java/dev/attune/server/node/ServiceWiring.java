@@ -86,7 +86,6 @@ import dev.attune.workflows.timeline.KeyTimelineService;
 import dev.attune.workflows.timeline.TimelineRoutes;
 import dev.attune.workflows.timeline.TimelineService;
 import java.time.Clock;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Creates a node's services on top of one keyspace, and mounts their routes. */
@@ -275,6 +274,6 @@ final class ServiceWiring {
         SessionRoutes sessions = new SessionRoutes(services, gate);
         sessions.mount(table);
         SessionBalancer balancer = new SessionBalancer(new KeyspaceClient(core.keyspace()), core.cluster(), sessions);
-        core.threads().timer().scheduleWithFixedDelay(balancer::runRound, 0, 1, TimeUnit.SECONDS);
+        LeaderTasks.onEveryNode(core.threads()).repeat(1_000, "session-balancing", balancer::runRound);
     }
 }

@@ -12,12 +12,10 @@ import dev.attune.services.base.keyspace.ReadLevel;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Closes a few sessions per round while this node serves more instances than the average, after an administrator requested it. The SDK
- * reconnects to another of its endpoints. Thread-safe.
+ * reconnects to another of its endpoints. Not thread-safe.
  */
 final class SessionBalancer {
     private static final int ROUNDS_MAX = 120;
@@ -27,8 +25,6 @@ final class SessionBalancer {
     private final KeyspaceClient keys;
     private final ClusterOperations cluster;
     private final SessionRoutes sessions;
-    private final AtomicBoolean running = new AtomicBoolean();
-    // Guarded by running.
     private long requestRevision = -1;
     private int roundsLeft;
     private long closed;
@@ -39,23 +35,19 @@ final class SessionBalancer {
         this.sessions = sessions;
     }
 
-    /** Runs one round, unless the last one is still running. Called once a second. */
+    /** Runs one round; blocks. Called once a second. */
     void runRound() {
-        if (!running.compareAndSet(false, true)) return;
-        keys.async()
-                .one(RebalanceService.REQUEST, ReadLevel.STALE)
-                .thenCompose(request -> {
-                    long revision = request.map(KeyValue::modRevision).orElse(0L);
-                    if (requestRevision >= 0 && revision > requestRevision) {
-                        roundsLeft = ROUNDS_MAX;
-                        closed = 0;
-                    }
-                    requestRevision = revision;
-                    if (roundsLeft == 0) return CompletableFuture.<Void>completedFuture(null);
-                    roundsLeft--;
-                    return cluster.health().thenAccept(this::closeSurplus);
-                })
-                .whenComplete((done, failure) -> running.set(false));
+        long revision = keys.one(RebalanceService.REQUEST, ReadLevel.STALE)
+                .map(KeyValue::modRevision)
+                .orElse(0L);
+        if (requestRevision >= 0 && revision > requestRevision) {
+            roundsLeft = ROUNDS_MAX;
+            closed = 0;
+        }
+        requestRevision = revision;
+        if (roundsLeft == 0) return;
+        roundsLeft--;
+        closeSurplus(cluster.health());
     }
 
     private void closeSurplus(Map<MemberId, MemberHealth> health) {

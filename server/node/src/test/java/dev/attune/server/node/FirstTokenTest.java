@@ -165,9 +165,7 @@ final class FirstTokenTest {
             keyspace.write(new Command.Mutate(null, Operation.Put.of(login.key(), login.value())))
                     .join();
 
-            new ClusterBootstrap(keyspace, file, Optional.empty(), clock)
-                    .ensureAdministrator(Runnable::run)
-                    .join();
+            new ClusterBootstrap(keyspace, file, Optional.empty(), clock).ensureAdministrator();
         }
         assertThat(file).content().startsWith("attune_");
     }

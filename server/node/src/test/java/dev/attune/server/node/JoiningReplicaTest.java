@@ -42,7 +42,7 @@ final class JoiningReplicaTest {
         try (AttuneNode leader = AttuneNode.start(first, cause -> {})) {
             leader.ready().join();
             ClusterOperations cluster = leader.core().cluster();
-            cluster.addLearner(joining).join();
+            cluster.addLearner(joining);
             NodeOptions second = NodeOptions.single(joining.id(), directory.resolve("r1"), 0, replicaPort)
                     .withConsensus(new ConsensusOptions(
                             Engine.RAFT,
@@ -67,8 +67,7 @@ final class JoiningReplicaTest {
     }
 
     private static List<String> diagnose(ClusterOperations cluster) {
-        var members =
-                ClusterJson.toMembers(cluster.status(), cluster.health().join()).members();
+        var members = ClusterJson.toMembers(cluster.status(), cluster.health()).members();
         return Diagnosis.of(members, List.of(), Instant.now()).stream()
                 .filter(each -> "r1".equals(each.subject()))
                 .map(Finding::code)

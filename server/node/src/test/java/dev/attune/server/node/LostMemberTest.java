@@ -69,7 +69,7 @@ final class LostMemberTest {
         MemberId gone = members.get(LOST).id();
         await().atMost(PATIENCE).ignoreExceptions().until(() -> {
             if (nodes.get(0).core().status().membership().contains(gone))
-                nodes.get(0).core().cluster().remove(gone).get(20, TimeUnit.SECONDS);
+                nodes.get(0).core().cluster().remove(gone);
             return true;
         });
 

@@ -45,7 +45,7 @@ final class NodeUpgradeTest {
             rest.call("PUT", FILE, "size=1");
             new KeyspaceClient(first.core().keyspace())
                     .run(new Operation.Txn(List.of(), List.of(StoredLevel.put(1)), List.of()));
-            first.core().catchUp().join();
+            first.core().catchUp();
         }
 
         try (AttuneNode first = start(0)) {

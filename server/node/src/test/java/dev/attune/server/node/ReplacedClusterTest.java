@@ -66,7 +66,7 @@ final class ReplacedClusterTest {
         Path backup = directory.resolve("backup");
         startVoters(engine, "old");
         ClusterOperations cluster = runningVoters.get(0).core().cluster();
-        eventually(() -> cluster.addLearner(replica).join());
+        eventually(() -> cluster.addLearner(replica));
         NodeOptions replicaOptions = describeReplica(engine)
                 .joining(new NodeOptions.Joining(cluster.status().networkId(), voters, false));
         runningReplicas.add(AttuneNode.start(replicaOptions, cause -> {}));

@@ -8,6 +8,7 @@ import dev.attune.model.Bytes;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.rules.FleetRules;
+import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.Keyspace;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.LeaseTracker;
@@ -16,7 +17,6 @@ import dev.attune.store.Command;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -36,10 +36,9 @@ public final class InstanceAnnouncer {
     private final LongSupplier monotonicMillis;
     private final InstanceWriteQueue queue;
     private final SecureRandom random = new SecureRandom();
-    private final AtomicBoolean busy = new AtomicBoolean();
     private volatile boolean stopped;
     private volatile long leaseId;
-    // Used only by the step in progress.
+    // Used only by the thread that ticks.
     private boolean inherited;
     private long renewedMillis;
 
@@ -61,66 +60,54 @@ public final class InstanceAnnouncer {
         instances.addListener(queue);
     }
 
-    /** Renews the lease and writes what is due. Call it a few times a second. The result never fails. */
-    public CompletableFuture<Void> tick() {
-        if (stopped || !busy.compareAndSet(false, true)) return completedFuture(null);
-        return completedFuture(null).thenCompose(start -> step()).handle((done, failure) -> {
-            if (failure != null) {
-                // The outcome is unknown, so everything is written again under a new lease.
-                leaseId = 0;
-                queue.forgetWrites();
-                LOG.debug("event=instances-not-written", failure);
+    /** Renews the lease and writes what is due. One thread calls it a few times a second. Blocks, and never fails. */
+    public void tick() {
+        try {
+            if (!inherited) inherit();
+            while (!stopped && (replica || instances.connected() > 0 || !queue.isEmpty())) {
+                holdLease();
+                List<Operation> writes = queue.takeDue(leaseId);
+                if (writes.isEmpty()) return;
+                write(writes);
+                queue.confirm();
             }
-            busy.set(false);
-            return null;
-        });
+        } catch (RuntimeException e) {
+            // The outcome is unknown, so everything is written again under a new lease.
+            leaseId = 0;
+            queue.forgetWrites();
+            LOG.debug("event=instances-not-written", e);
+        }
     }
 
-    private CompletableFuture<Void> step() {
-        if (!inherited) return inherit().thenCompose(done -> step());
-        if (stopped || (!replica && instances.connected() == 0 && queue.isEmpty())) return completedFuture(null);
-        long sinceRenewal = monotonicMillis.getAsLong() - renewedMillis;
-        if (leaseId == 0 || sinceRenewal >= LEASE_MILLIS) return grantLease().thenCompose(done -> write());
-        if (sinceRenewal < RENEW_MILLIS) return write();
-        renewedMillis = monotonicMillis.getAsLong();
-        return leases.keepAlive(leaseId).thenCompose(ttl -> write());
-    }
-
-    private CompletableFuture<Void> inherit() {
-        return store.async().range(InstanceSummary.ALL, ReadLevel.LINEARIZABLE).thenAccept(found -> {
-            for (KeyValue each : found)
-                if (InstanceSummary.parseNode(each.key()).equals(instances.node()))
-                    queue.inherit(InstanceScope.parse(each.key()), InstanceSummary.decode(each.value()));
-            inherited = true;
-        });
+    private void inherit() {
+        for (KeyValue each : store.range(InstanceSummary.ALL, ReadLevel.LINEARIZABLE))
+            if (InstanceSummary.parseNode(each.key()).equals(instances.node()))
+                queue.inherit(InstanceScope.parse(each.key()), InstanceSummary.decode(each.value()));
+        inherited = true;
     }
 
     private long createLeaseId() {
         return random.nextLong() >>> 1 | 1;
     }
 
-    private CompletableFuture<Void> grantLease() {
+    private void holdLease() {
+        long sinceRenewal = monotonicMillis.getAsLong() - renewedMillis;
+        if (leaseId != 0 && sinceRenewal < RENEW_MILLIS) return;
+        renewedMillis += sinceRenewal;
+        if (leaseId != 0 && sinceRenewal < LEASE_MILLIS) {
+            Futures.await(leases.keepAlive(leaseId));
+            return;
+        }
         long id = createLeaseId();
-        renewedMillis = monotonicMillis.getAsLong();
-        return keyspace.write(new Command.GrantLease(id, LEASE_MILLIS))
-                .thenAccept(KeyspaceClient::requireDone)
-                .thenCompose(granted ->
-                        run(List.of(Operation.Put.of(InstanceSummary.nodeKey(instances.node()), Bytes.EMPTY)
-                                .withLease(id))))
-                .thenAccept(announced -> {
-                    leaseId = id;
-                    instances.replay();
-                });
+        KeyspaceClient.requireDone(Futures.await(keyspace.write(new Command.GrantLease(id, LEASE_MILLIS))));
+        write(List.of(Operation.Put.of(InstanceSummary.nodeKey(instances.node()), Bytes.EMPTY)
+                .withLease(id)));
+        leaseId = id;
+        instances.replay();
     }
 
-    private CompletableFuture<Void> write() {
-        List<Operation> writes = queue.takeDue(leaseId);
-        if (writes.isEmpty()) return completedFuture(null);
-        return run(writes).thenRun(queue::confirm).thenCompose(done -> step());
-    }
-
-    private CompletableFuture<KeyspaceClient.Done> run(List<Operation> writes) {
-        return store.async().run(new Operation.Txn(List.of(), writes, List.of()));
+    private void write(List<Operation> writes) {
+        store.runWithoutListLimit(new Operation.Txn(List.of(), writes, List.of()));
     }
 
     /** Stops writing. The summaries stay, so that the next process of this node expects the instances back. */

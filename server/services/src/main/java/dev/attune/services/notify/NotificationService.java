@@ -15,7 +15,6 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.base.audit.Audit;
-import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.EditedValue;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
@@ -199,8 +198,7 @@ public final class NotificationService {
                     ErrorCode.OVERLOADED,
                     "This node is busy with test messages (limit: " + CONCURRENT_TESTS_MAX + " at a time).");
         try {
-            NotificationDelivery result =
-                    Futures.await(sender.sendOnce(readChannel(environment, name), test, readDestinations()));
+            NotificationDelivery result = sender.sendOnce(readChannel(environment, name), test, readDestinations());
             log.add(result, audit.record(caller.name(), "notify.test", target, ""));
             return describe(result);
         } finally {

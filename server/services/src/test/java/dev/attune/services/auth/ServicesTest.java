@@ -594,8 +594,6 @@ final class ServicesTest {
         return (ClusterOperations) Proxy.newProxyInstance(
                 ClusterOperations.class.getClassLoader(),
                 new Class<?>[] {ClusterOperations.class},
-                (proxy, method, given) -> method.getReturnType() == CompletableFuture.class
-                        ? CompletableFuture.completedFuture(null)
-                        : null);
+                (proxy, method, given) -> null);
     }
 }

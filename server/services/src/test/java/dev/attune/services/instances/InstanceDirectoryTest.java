@@ -451,7 +451,7 @@ final class InstanceDirectoryTest {
 
     private void advance(long millis) {
         now.addAndGet(millis);
-        nodes.values().forEach(each -> each.announcer.tick().join());
+        nodes.values().forEach(each -> each.announcer.tick());
     }
 
     private static void report(InstanceRegistry.Entry instance, long release, boolean applied) {

@@ -66,7 +66,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -119,7 +118,7 @@ final class NotificationDeliveryTest {
 
     private NotificationLoop elect() {
         int own = term.incrementAndGet();
-        Dependencies node = new Dependencies(store, ForkJoinPool.commonPool(), () -> term.get() == own, clock, memory);
+        Dependencies node = new Dependencies(store, () -> term.get() == own, clock, memory);
         return new NotificationLoop(node, sender(Duration.ofHours(1)), new NotificationMetrics());
     }
 

@@ -142,7 +142,7 @@ final class VirtualLeader implements VotePeers, VoterCensus.Members, PeerChannel
                 new CrashDetector(store, directory, lost, _ -> List.of(), () -> false, clock)::runRound);
         var announcer =
                 new InstanceAnnouncer(directory.local(), local::findPresence, keyspace, keyspace, false, time::millis);
-        every(1, () -> announcer.tick().join());
+        every(1, () -> announcer.tick());
 
         files.publisher().publish(OPERATOR, FILE, Bytes.utf8(content), WriteOptions.because(""));
         if (flag.write() >= 0) addFlags(flag.path());

@@ -6,7 +6,6 @@ import dev.attune.consensus.MemberId;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.base.audit.AuditLog;
-import dev.attune.services.base.concurrent.Futures;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -38,23 +37,20 @@ public final class ClusterService {
     /** Returns the health of each member that responds. */
     public Map<MemberId, MemberHealth> health(Principal caller) {
         caller.require(Permission.READ);
-        return Futures.await(cluster.health());
+        return cluster.health();
     }
 
     /** Adds a learner, or a witness (which will vote and stores no data). */
     public void add(Principal caller, Member member, boolean witness) {
         runAudited(caller, "member.add", member.id(), () -> {
-            if (witness) {
-                Futures.await(cluster.addWitness(member));
-            } else {
-                Futures.await(cluster.addLearner(member));
-            }
+            if (witness) cluster.addWitness(member);
+            else cluster.addLearner(member);
         });
     }
 
     /** Promotes a learner that has caught up to a voter. */
     public void promote(Principal caller, MemberId member) {
-        runAudited(caller, "member.promote", member, () -> Futures.await(cluster.promote(member)));
+        runAudited(caller, "member.promote", member, () -> cluster.promote(member));
     }
 
     /**
@@ -64,12 +60,8 @@ public final class ClusterService {
      */
     public void remove(Principal caller, MemberId member, boolean force) {
         runAudited(caller, "member.remove", member, () -> {
-            if (force) {
-                Futures.await(cluster.remove(member));
-            } else {
-                requireMajorityWithout(member, Futures.await(cluster.health()));
-                Futures.await(cluster.remove(member));
-            }
+            if (!force) requireMajorityWithout(member, cluster.health());
+            cluster.remove(member);
         });
     }
 
@@ -100,7 +92,7 @@ public final class ClusterService {
     }
 
     public void transferLeadership(Principal caller, MemberId to) {
-        runAudited(caller, "leader.transfer", to, () -> Futures.await(cluster.transferLeadership(to)));
+        runAudited(caller, "leader.transfer", to, () -> cluster.transferLeadership(to));
     }
 
     private void runAudited(Principal caller, String action, MemberId member, Runnable step) {

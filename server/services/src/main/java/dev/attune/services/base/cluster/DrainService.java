@@ -9,7 +9,6 @@ import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
 import dev.attune.services.base.audit.Audit;
-import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import java.util.List;
 
@@ -49,8 +48,7 @@ public final class DrainService {
         if (cluster.status().log().membership().witnesses().contains(member))
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, member + " is a witness, and has no clients.");
 
-        if (Substitutes.find(member, cluster.status(), Futures.await(cluster.health()))
-                .isEmpty())
+        if (Substitutes.find(member, cluster.status(), cluster.health()).isEmpty())
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,
                     "No other node can serve the clients of " + member + ". To see why: attune cluster doctor");

@@ -127,7 +127,7 @@ public final class RolloutOperations {
             String who,
             @Nullable AuthorPermissions permissions) {
         RolloutWebhook.checkUrl(request.webhook());
-        Futures.await(RolloutWebhook.requirePermitted(reads, request.webhook()));
+        RolloutWebhook.requirePermitted(reads, request.webhook());
         Set<Guarded> checked = new HashSet<>();
         Started started = transactions.run(view -> {
             RolloutRequest.Load load = source.load();

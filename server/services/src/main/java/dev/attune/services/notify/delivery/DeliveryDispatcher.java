@@ -1,9 +1,6 @@
 package dev.attune.services.notify.delivery;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.attune.config.record.Records;
-import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.Bytes;
@@ -24,9 +21,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,7 +44,8 @@ public final class DeliveryDispatcher {
     // An attempt holds the stored record, its decoded form, the request body and the HTTP client's copy.
     private static final int ATTEMPT_WEIGHT = 5;
     private static final int CONNECTION_BYTES = 64 << 10;
-    private static final long QUEUE_BYTES = 1536;
+    // Includes the stack of its virtual thread.
+    private static final long QUEUE_BYTES = 3 << 10;
 
     private final Keyspace keyspace;
     private final KeyspaceClient keys;
@@ -57,7 +54,6 @@ public final class DeliveryDispatcher {
     private final NotificationMetrics metrics;
     private final Clock clock;
     private final BooleanSupplier leading;
-    private final Executor workers;
     // The time until which each queue is left alone; Long.MAX_VALUE while an attempt is waiting or in progress.
     private final Map<KeyRange, Long> busyUntil = new ConcurrentHashMap<>();
     private final Reservation queueMemory;
@@ -75,19 +71,18 @@ public final class DeliveryDispatcher {
         this.metrics = metrics;
         this.clock = node.clock();
         this.leading = node.leading();
-        this.workers = node.workers();
         this.queueMemory = node.memory().subscriptions().reservation();
         this.responses = node.memory().responses();
     }
 
-    /** Schedules an attempt for each queue that is due. Completes without waiting for the receivers. */
+    /** Schedules an attempt for each queue that is due. Does not wait for the receivers. */
     void dispatch() {
         expirePauses();
         QueueScan.visitHeads(keys, Operation.Range.of(NotificationKeys.QUEUES).withLimit(1), head -> {
             KeyRange queue = NotificationKeys.queueOf(head.key());
             if (busyUntil.putIfAbsent(queue, Long.MAX_VALUE) == null) {
                 queueMemory.resize(busyUntil.size() * QUEUE_BYTES);
-                drain(queue);
+                Thread.startVirtualThread(() -> drain(queue));
             }
             return true;
         });
@@ -104,121 +99,112 @@ public final class DeliveryDispatcher {
 
     /** Sends from one queue until it has to pause. Each attempt is queued after those of the other queues. */
     private void drain(KeyRange queue) {
-        keys.async()
-                .found(
-                        Operation.Range.of(queue)
-                                .withView(Operation.View.KEYS_ONLY)
-                                .withLimit(1),
-                        ReadLevel.STALE)
-                .thenCompose(found -> found.keyValues().isEmpty()
-                        ? completedFuture(1L)
-                        : schedule(queue, found.keyValues().get(0)))
-                .whenCompleteAsync(
-                        (pauseMillis, failure) -> {
-                            if (failure != null) {
-                                LOG.warn(
-                                        "event=notification-store-failed reason=\"{}\"",
-                                        Problems.unwrap(failure).toString());
-                                busyUntil.put(queue, clock.millis() + STORE_FAILURE_PAUSE_MILLIS);
-                            } else if (pauseMillis == 0) drain(queue);
-                            else busyUntil.put(queue, clock.millis() + pauseMillis);
-                        },
-                        workers);
+        long pauseMillis = STORE_FAILURE_PAUSE_MILLIS;
+        try {
+            long next = 0;
+            while (next == 0) next = sendFirst(queue);
+            pauseMillis = next;
+        } catch (RuntimeException e) {
+            LOG.warn("event=notification-store-failed reason=\"{}\"", e.toString());
+        } finally {
+            busyUntil.put(queue, clock.millis() + pauseMillis);
+        }
     }
 
-    /** Reads and processes a delivery when there is memory for it. */
-    private CompletableFuture<Long> schedule(KeyRange queue, KeyValue head) {
+    /** Reads and processes a delivery when there is memory for it. Returns the pause before the queue is read again. */
+    private long sendFirst(KeyRange queue) {
+        List<KeyValue> found = keys.found(listKeys(queue, 1), ReadLevel.STALE).keyValues();
+        if (found.isEmpty()) return 1;
+        Bytes key = found.getFirst().key();
         // A failed attempt writes the delivery again.
-        AttemptKind kind = new AttemptKind(NotificationKeys.isWebhook(queue), head.version() > 1);
-        AttemptLimiter limiter = limiters.computeIfAbsent(kind, absent -> new AttemptLimiter(responses, workers));
-        return keys.async()
-                .measure(List.of(KeyRange.key(head.key())))
-                .thenCompose(bytes -> limiter.run(CONNECTION_BYTES + bytes * ATTEMPT_WEIGHT, () -> load(head.key())));
+        AttemptKind kind = new AttemptKind(
+                NotificationKeys.isWebhook(queue), found.getFirst().version() > 1);
+        long bytes = CONNECTION_BYTES + keys.measure(List.of(KeyRange.key(key))) * ATTEMPT_WEIGHT;
+        return limiters.computeIfAbsent(kind, _ -> new AttemptLimiter(responses))
+                .run(bytes, () -> {
+                    Optional<KeyValue> head = keys.one(key, ReadLevel.STALE);
+                    return head.isEmpty() || !leading.getAsBoolean() ? 1 : process(head.get());
+                });
     }
 
-    private CompletableFuture<Long> load(Bytes key) {
-        return keys.async()
-                .one(key, ReadLevel.STALE)
-                .thenCompose(
-                        head -> head.isEmpty() || !leading.getAsBoolean() ? completedFuture(1L) : process(head.get()));
+    private static Operation.Range listKeys(KeyRange queue, int limit) {
+        return Operation.Range.of(queue).withView(Operation.View.KEYS_ONLY).withLimit(limit);
     }
 
-    /** Completes with the pause before the queue is read again. */
-    private CompletableFuture<Long> process(KeyValue head) {
+    private long process(KeyValue head) {
         NotificationDelivery delivery = NotificationDelivery.decode(head);
-        if (delivery.state() == NotificationDelivery.State.FAILED)
-            return finish(head, delivery).thenApply(done -> 0L);
+        if (delivery.state() == NotificationDelivery.State.FAILED) return finish(head, delivery);
         Notification notification = delivery.notification();
         if (Instant.parse(notification.time())
                 .plus(Duration.ofHours(RETRY_HOURS))
                 .isBefore(clock.instant())) {
             String cause = "not delivered within " + RETRY_HOURS + " hours"
                     + (delivery.error().isEmpty() ? "" : ": " + delivery.error());
-            return finish(head, delivery.finish(cause)).thenApply(done -> 0L);
+            return finish(head, delivery.finish(cause));
         }
         List<Bytes> settings = List.of(
                 NotificationKeys.DESTINATIONS,
                 NotificationKeys.channel(notification.environment(), delivery.channel()));
-        return keys.async().keys(settings, ReadLevel.STALE).thenCompose(found -> {
-            KeyValue channel = found.get(1);
-            boolean repaired = channel != null && channel.modRevision() > head.modRevision();
-            long waitMillis = delivery.nextAttemptMillis() - clock.millis();
-            // Only a channel can be repaired during the wait.
-            if (waitMillis > 0 && !repaired)
-                return completedFuture(delivery.webhook() == null ? Math.min(1000, waitMillis) : waitMillis);
-            return attempt(head, delivery, channel, DestinationList.decode(found.get(0)));
-        });
+        List<@Nullable KeyValue> found = keys.keys(settings, ReadLevel.STALE);
+        KeyValue channel = found.get(1);
+        boolean repaired = channel != null && channel.modRevision() > head.modRevision();
+        long waitMillis = delivery.nextAttemptMillis() - clock.millis();
+        // Only a channel can be repaired during the wait.
+        if (waitMillis > 0 && !repaired) return delivery.webhook() == null ? Math.min(1000, waitMillis) : waitMillis;
+        return attempt(head, delivery, channel, DestinationList.decode(found.get(0)));
     }
 
-    private CompletableFuture<Long> attempt(
+    private long attempt(
             KeyValue head, NotificationDelivery delivery, @Nullable KeyValue stored, DestinationList permitted) {
         RolloutWebhook webhook = delivery.webhook();
-        if (webhook != null)
-            return sender.send(webhook, permitted)
-                    .thenCompose(result -> store(head, delivery.attempted(delivery.destination()), result))
-                    .thenApply(done -> 0L);
-        if (stored == null)
-            return finish(head, delivery.finish("the channel was removed")).thenApply(done -> 0L);
+        if (webhook != null) {
+            store(head, delivery.attempted(delivery.destination()), sender.send(webhook, permitted));
+            return 0;
+        }
+        if (stored == null) return finish(head, delivery.finish("the channel was removed"));
         Channel channel = Records.read(stored.value(), Channel.class);
-        return sender.send(channel, delivery.notification(), permitted)
-                .thenCompose(result -> store(head, delivery.attempted(channel.destination()), result))
-                .thenApply(done -> ChannelType.parse(channel.type()).intervalMillis());
+        store(
+                head,
+                delivery.attempted(channel.destination()),
+                sender.send(channel, delivery.notification(), permitted));
+        return ChannelType.parse(channel.type()).intervalMillis();
     }
 
-    private CompletableFuture<Void> store(KeyValue head, NotificationDelivery attempted, AttemptResult result) {
-        if (result.error().isEmpty() || result.permanent()) return finish(head, attempted.finish(result.error()));
+    private void store(KeyValue head, NotificationDelivery attempted, AttemptResult result) {
+        if (result.error().isEmpty() || result.permanent()) {
+            finish(head, attempted.finish(result.error()));
+            return;
+        }
         long backoff = Math.min(BACKOFF_MILLIS_MAX, 1000L << Math.min(attempted.attempts() - 1, 20));
         NotificationDelivery retry =
                 attempted.retryAt(clock.millis() + Math.max(backoff, result.retryAfterMillis()), result.error());
         metrics.count(retry, 1);
         List<Compare> unchanged = List.of(Compare.modRevisionIs(head.key(), head.modRevision()));
-        return keys.async()
-                .run(new Operation.Txn(
-                        unchanged, List.of(Operation.Put.of(head.key(), Records.write(retry))), List.of()))
-                .thenCompose(done -> dropOverflow(NotificationKeys.queueOf(head.key()), retry));
+        keys.runWithoutListLimit(
+                new Operation.Txn(unchanged, List.of(Operation.Put.of(head.key(), Records.write(retry))), List.of()));
+        dropOverflow(NotificationKeys.queueOf(head.key()), retry);
     }
 
-    private CompletableFuture<Void> dropOverflow(KeyRange queue, NotificationDelivery oldest) {
-        Operation.Range page =
-                Operation.Range.of(queue).withView(Operation.View.KEYS_ONLY).withLimit(PENDING_MAX + 1);
-        return keyspace.read(page, ReadLevel.STALE).thenCompose(result -> {
-            OperationResult.Range found = (OperationResult.Range) KeyspaceClient.present(result);
-            int excess = (int) Math.min(found.count() - PENDING_MAX, PENDING_MAX);
-            if (excess <= 0) return completedFuture(null);
-            NotificationDelivery dropped = oldest.finish(
-                    "the queue is full, so its oldest " + excess + " notifications were dropped: " + oldest.error());
-            KeyRange range =
-                    new KeyRange(queue.start(), found.keyValues().get(excess).key());
-            return record(dropped, new Operation.Delete(range, false), excess)
-                    .thenCompose(done -> excess < PENDING_MAX ? completedFuture(null) : dropOverflow(queue, oldest));
-        });
+    private void dropOverflow(KeyRange queue, NotificationDelivery oldest) {
+        var found = (OperationResult.Range)
+                KeyspaceClient.present(keyspace.readBlocking(listKeys(queue, PENDING_MAX + 1), ReadLevel.STALE));
+        int excess = (int) Math.min(found.count() - PENDING_MAX, PENDING_MAX);
+        if (excess <= 0) return;
+        NotificationDelivery dropped = oldest.finish(
+                "the queue is full, so its oldest " + excess + " notifications were dropped: " + oldest.error());
+        KeyRange range =
+                new KeyRange(queue.start(), found.keyValues().get(excess).key());
+        record(dropped, new Operation.Delete(range, false), excess);
+        if (excess == PENDING_MAX) dropOverflow(queue, oldest);
     }
 
-    private CompletableFuture<Void> finish(KeyValue head, NotificationDelivery finished) {
-        return record(finished, Operation.Delete.of(head.key()), 1);
+    /** Returns 0, because the next delivery needs no pause. */
+    private long finish(KeyValue head, NotificationDelivery finished) {
+        record(finished, Operation.Delete.of(head.key()), 1);
+        return 0;
     }
 
-    private CompletableFuture<Void> record(NotificationDelivery finished, Operation removal, int count) {
+    private void record(NotificationDelivery finished, Operation removal, int count) {
         metrics.count(finished, count);
         if (finished.state() == NotificationDelivery.State.FAILED)
             LOG.warn(
@@ -228,10 +214,11 @@ public final class DeliveryDispatcher {
                     finished.channel(),
                     finished.destination(),
                     finished.error().replace('"', '\''));
-        // A full disk refuses the log entry, but still accepts the removal.
-        return CompletableFuture.runAsync(() -> log.add(finished, removal), workers)
-                .exceptionallyCompose(failure -> keys.async()
-                        .run(new Operation.Txn(List.of(), List.of(removal), List.of()))
-                        .thenAccept(done -> {}));
+        try {
+            log.add(finished, removal);
+        } catch (RuntimeException e) {
+            // A full disk refuses the log entry, but still accepts the removal.
+            keys.runWithoutListLimit(new Operation.Txn(List.of(), List.of(removal), List.of()));
+        }
     }
 }

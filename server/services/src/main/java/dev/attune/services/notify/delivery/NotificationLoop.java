@@ -1,6 +1,5 @@
 package dev.attune.services.notify.delivery;
 
-import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.services.base.cluster.RestoreHold;
@@ -9,14 +8,11 @@ import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
 import java.time.Clock;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Collects and sends notifications while this node is the leader. Thread-safe. */
+/** Collects and sends notifications while this node is the leader. Not thread-safe. */
 public final class NotificationLoop {
     /** The interval at which a node calls {@link #tick}. */
     public static final long TICK_MILLIS = 250;
@@ -24,40 +20,31 @@ public final class NotificationLoop {
     private static final Logger LOG = LoggerFactory.getLogger(NotificationLoop.class);
 
     private final KeyspaceClient keys;
-    private final Executor workers;
     private final BooleanSupplier leading;
     private final EventCollector collector;
     private final DeliveryDispatcher dispatcher;
-    private final AtomicBoolean running = new AtomicBoolean();
-    private final AtomicBoolean failing = new AtomicBoolean();
-    private volatile boolean held = true;
+    private boolean failing;
+    private boolean held = true;
 
-    /**
-     * The parts of the node that the loop uses.
-     *
-     * @param workers decodes records
-     */
-    public record Dependencies(
-            Keyspace keyspace, Executor workers, BooleanSupplier leading, Clock clock, MemoryBudget memory) {}
+    /** The parts of the node that the loop uses. */
+    public record Dependencies(Keyspace keyspace, BooleanSupplier leading, Clock clock, MemoryBudget memory) {}
 
     public NotificationLoop(Dependencies node, NotificationSender sender, NotificationMetrics metrics) {
         this.keys = new KeyspaceClient(node.keyspace());
-        this.workers = node.workers();
         this.leading = node.leading();
         this.collector = new EventCollector(node);
         this.dispatcher = new DeliveryDispatcher(node, sender, metrics);
     }
 
-    /** Starts one iteration, unless the previous one is in progress. Never blocks and never throws. */
+    /** Runs one iteration. Blocks, but does not wait for receivers. Never throws. */
     public void tick() {
-        if (!running.compareAndSet(false, true)) return;
-        CompletableFuture.runAsync(this::iterate, workers).whenComplete((done, failure) -> {
-            if (!failing.getAndSet(failure != null) && failure != null)
-                LOG.warn(
-                        "event=notifications-delayed reason=\"{}\"",
-                        Problems.unwrap(failure).toString());
-            running.set(false);
-        });
+        try {
+            iterate();
+            failing = false;
+        } catch (RuntimeException e) {
+            if (!failing) LOG.warn("event=notifications-delayed reason=\"{}\"", e.toString());
+            failing = true;
+        }
     }
 
     private void iterate() {

@@ -1,11 +1,11 @@
 package dev.attune.services.notify.delivery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.attune.http.Json;
 import dev.attune.http.Problems;
 import dev.attune.model.AttuneException;
+import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.files.secrets.Secrets;
 import dev.attune.services.notify.channel.Channel;
 import dev.attune.services.notify.channel.ChannelType;
@@ -39,7 +39,7 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Makes single delivery attempts. No thread waits for a receiver, so a stalled receiver delays no other. Thread-safe. */
+/** Makes single delivery attempts. Thread-safe; blocks until the receiver responds or the time is over. */
 public final class NotificationSender {
     /** The time that a receiver has for its whole response, in seconds. */
     public static final int TIMEOUT_SECONDS = 10;
@@ -52,7 +52,7 @@ public final class NotificationSender {
     private final Secrets secrets;
     private final Clock clock;
     private final Duration timeout;
-    // DNS lookups block. Idle threads end, so the pool needs no shutdown.
+    // A DNS lookup would block the carrier of a virtual thread. Idle threads end, so the pool needs no shutdown.
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "attune-notifications");
         thread.setDaemon(true);
@@ -67,34 +67,32 @@ public final class NotificationSender {
     }
 
     /** Sends a notification to a channel once, without a retry, and returns the entry for the delivery log. */
-    public CompletableFuture<NotificationDelivery> sendOnce(
-            Channel channel, Notification notification, DestinationList permitted) {
-        return send(channel, channel.adapt(notification), permitted)
-                .thenApply(result -> NotificationDelivery.to(channel, notification)
-                        .attempted(channel.destination())
-                        .finish(result.error()));
+    public NotificationDelivery sendOnce(Channel channel, Notification notification, DestinationList permitted) {
+        AttemptResult result = send(channel, channel.adapt(notification), permitted);
+        return NotificationDelivery.to(channel, notification)
+                .attempted(channel.destination())
+                .finish(result.error());
     }
 
-    CompletableFuture<AttemptResult> send(Channel channel, Notification notification, DestinationList permitted) {
+    AttemptResult send(Channel channel, Notification notification, DestinationList permitted) {
         try {
             Receiver receiver = channel.decrypt(secrets);
             return send(receiver, RequestFormats.build(receiver, notification, clock.instant()), permitted);
         } catch (AttuneException e) {
-            return completedFuture(AttemptResult.retry("the channel cannot be read: " + e.getMessage()));
+            return AttemptResult.retry("the channel cannot be read: " + e.getMessage());
         }
     }
 
-    CompletableFuture<AttemptResult> send(RolloutWebhook webhook, DestinationList permitted) {
+    AttemptResult send(RolloutWebhook webhook, DestinationList permitted) {
         Receiver receiver = new Receiver(ChannelType.WEBHOOK, URI.create(webhook.url()), "");
         return send(receiver, new OutgoingRequest(receiver.url(), Map.of(), Json.write(webhook.body())), permitted);
     }
 
-    private CompletableFuture<AttemptResult> send(
-            Receiver receiver, OutgoingRequest request, DestinationList permitted) {
+    private AttemptResult send(Receiver receiver, OutgoingRequest request, DestinationList permitted) {
         String origin = DestinationList.originOf(request.url());
         if (!permitted.permits(origin))
-            return completedFuture(AttemptResult.refused(
-                    "the destination is not permitted; an administrator can run: attune notify allow " + origin));
+            return AttemptResult.refused(
+                    "the destination is not permitted; an administrator can run: attune notify allow " + origin);
         CompletableFuture<AttemptResult> result = new CompletableFuture<>();
         threads.execute(() -> {
             try {
@@ -103,8 +101,8 @@ public final class NotificationSender {
                 result.completeExceptionally(e);
             }
         });
-        return result.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .exceptionally(failure -> AttemptResult.retry(describe(failure)));
+        return Futures.await(result.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> AttemptResult.retry(describe(failure))));
     }
 
     private void start(Receiver receiver, OutgoingRequest request, CompletableFuture<AttemptResult> result)

@@ -9,7 +9,6 @@ import dev.attune.services.notify.channel.DestinationList;
 import dev.attune.services.notify.channel.Receiver;
 import dev.attune.services.notify.event.Notification.ReleasedFile;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /** The request to the URL that one rollout names. Its body is older than {@link Notification} and stays as it was released. */
 public record RolloutWebhook(String url, Body body) {
@@ -31,18 +30,16 @@ public record RolloutWebhook(String url, Body body) {
     }
 
     /** Fails with {@code FAILED_PRECONDITION} if the URL is not a listed destination. */
-    public static CompletableFuture<Void> requirePermitted(KeyspaceClient store, String url) {
-        if (url.isEmpty()) return CompletableFuture.completedFuture(null);
+    public static void requirePermitted(KeyspaceClient store, String url) {
+        if (url.isEmpty()) return;
         String origin = DestinationList.originOf(Receiver.parseUrl("webhook", url));
-        return store.async()
-                .one(NotificationKeys.DESTINATIONS, ReadLevel.LINEARIZABLE)
-                .thenAccept(found -> {
-                    if (!DestinationList.decode(found.orElse(null)).permits(origin))
-                        throw new AttuneException(
-                                ErrorCode.FAILED_PRECONDITION,
-                                "webhook: the destination is not permitted; an administrator can run: attune notify allow "
-                                        + origin);
-                });
+        if (!DestinationList.decode(store.one(NotificationKeys.DESTINATIONS, ReadLevel.LINEARIZABLE)
+                        .orElse(null))
+                .permits(origin))
+            throw new AttuneException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "webhook: the destination is not permitted; an administrator can run: attune notify allow "
+                            + origin);
     }
 
     static RolloutWebhook of(RolloutRecord ended) {

@@ -3,8 +3,10 @@ package dev.attune.http;
 import dev.attune.api.problem.Problem;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 
 /** Converts failures to RFC 9457 problem documents, with a stable {@code code} and advice for the caller. */
 public final class Problems {
@@ -68,6 +70,15 @@ public final class Problems {
         Throwable cause = failure;
         while (cause instanceof CompletionException && cause.getCause() != null) cause = cause.getCause();
         return cause;
+    }
+
+    /** Returns a handler for {@code exceptionally} that replaces a failure with one of these codes, and passes any other on. */
+    public static <T> Function<Throwable, T> recover(Function<AttuneException, T> handler, ErrorCode... codes) {
+        return failure -> {
+            if (unwrap(failure) instanceof AttuneException known
+                    && List.of(codes).contains(known.code())) return handler.apply(known);
+            throw new CompletionException(unwrap(failure));
+        };
     }
 
     /** The HTTP status of a code. */

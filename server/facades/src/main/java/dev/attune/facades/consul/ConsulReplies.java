@@ -2,15 +2,11 @@ package dev.attune.facades.consul;
 
 import dev.attune.http.BodyJsonFactory;
 import dev.attune.http.Json;
-import dev.attune.http.Problems;
 import dev.attune.http.Reply;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
-import dev.attune.services.base.keys.GrpcKeepAliveStream;
 import java.io.ByteArrayOutputStream;
-import java.util.concurrent.CompletionException;
-import java.util.function.Function;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamReadConstraints;
@@ -29,14 +25,6 @@ final class ConsulReplies {
 
     static AttuneException invalid(String message) {
         return new AttuneException(ErrorCode.INVALID_ARGUMENT, message);
-    }
-
-    /** Returns a handler for failures that gives {@code result} if a session has ended, and passes other failures on. */
-    static <T> Function<Throwable, T> ifSessionEnded(T result) {
-        return failure -> {
-            if (GrpcKeepAliveStream.isGone(failure)) return result;
-            throw new CompletionException(Problems.unwrap(failure));
-        };
     }
 
     /** Returns the response with an indented body, if that is a JSON object or array. */

@@ -11,6 +11,7 @@ import dev.attune.http.Reply;
 import dev.attune.http.Request;
 import dev.attune.http.Route;
 import dev.attune.http.memory.MappedList;
+import dev.attune.services.base.keys.GrpcKeepAliveStream;
 import dev.attune.services.base.keys.KeyService;
 import dev.attune.services.base.keyspace.ReadLevel;
 import java.util.List;
@@ -64,7 +65,7 @@ final class ConsulSessionRoutes {
         return keys.keepAlive(request.principal(), session.get().lease())
                 .thenCompose(renewed -> sessions.find(request.principal(), session.get(), ReadLevel.LINEARIZABLE))
                 .thenApply(found -> found.sessions().isEmpty() ? ended : toReply(found.sessions()))
-                .exceptionally(ConsulReplies.ifSessionEnded(ended));
+                .exceptionally(GrpcKeepAliveStream.ifLeaseGone(ended));
     }
 
     private CompletableFuture<Reply> destroy(Request request) {
@@ -73,7 +74,7 @@ final class ConsulSessionRoutes {
         if (session.isEmpty()) return destroyed.now();
         return keys.revokeLease(request.principal(), session.get().lease())
                 .thenApply(done -> destroyed)
-                .exceptionally(ConsulReplies.ifSessionEnded(destroyed));
+                .exceptionally(GrpcKeepAliveStream.ifLeaseGone(destroyed));
     }
 
     private CompletableFuture<Reply> describe(Request request) {

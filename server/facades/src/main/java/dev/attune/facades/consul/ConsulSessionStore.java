@@ -5,6 +5,7 @@ import dev.attune.http.Json;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.OperationResult;
 import dev.attune.services.base.concurrent.Futures;
+import dev.attune.services.base.keys.GrpcKeepAliveStream;
 import dev.attune.services.base.keys.KeyService;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.store.CommandResult;
@@ -54,7 +55,7 @@ final class ConsulSessionStore {
                     .thenApply(lease -> new SessionSettings(
                             "", "", Duration.ZERO, session.deletes(), lease.ttlMillis() / 1_000 + "s", false))
                     .thenApply(settings -> List.of(new ActiveSession(session, settings, 0)))
-                    .exceptionally(ConsulReplies.ifSessionEnded(List.of()))
+                    .exceptionally(GrpcKeepAliveStream.ifLeaseGone(List.of()))
                     .thenApply(found -> new Listing(found, done.revision()));
         });
     }

@@ -12,7 +12,6 @@ import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
 import dev.attune.services.base.concurrent.Futures;
-import dev.attune.services.base.keys.GrpcKeepAliveStream;
 import dev.attune.services.base.keys.KeyService;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.store.CommandResult;
@@ -60,7 +59,7 @@ final class ConsulTxnRunner {
                 if (outcome.isPresent()) return outcome.get();
             } catch (AttuneException e) {
                 // The next attempt finds that the session has ended.
-                if (!GrpcKeepAliveStream.isGone(e)) throw e;
+                if (e.code() != ErrorCode.LEASE_NOT_FOUND && e.code() != ErrorCode.NOT_FOUND) throw e;
             }
         }
         throw new AttuneException(

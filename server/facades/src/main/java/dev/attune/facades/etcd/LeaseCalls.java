@@ -1,6 +1,5 @@
 package dev.attune.facades.etcd;
 
-import com.google.protobuf.MessageLite;
 import dev.attune.access.Permission;
 import dev.attune.access.Principal;
 import dev.attune.facades.etcd.wire.LeaseGrantRequest;
@@ -14,6 +13,7 @@ import dev.attune.facades.etcd.wire.LeaseRevokeResponse;
 import dev.attune.facades.etcd.wire.LeaseStatus;
 import dev.attune.facades.etcd.wire.LeaseTimeToLiveRequest;
 import dev.attune.facades.etcd.wire.LeaseTimeToLiveResponse;
+import dev.attune.facades.etcd.wire.ResponseHeader;
 import dev.attune.http.grpc.GrpcMethod;
 import dev.attune.http.grpc.ServerCall;
 import dev.attune.model.AttuneException;
@@ -23,9 +23,7 @@ import dev.attune.services.base.keys.GrpcKeepAliveStream;
 import dev.attune.services.base.keys.KeyService;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Function;
 
 /** The service {@code Lease}. */
 final class LeaseCalls {
@@ -91,37 +89,32 @@ final class LeaseCalls {
 
     private CompletableFuture<LeaseTimeToLiveResponse> left(Principal caller, LeaseTimeToLiveRequest request) {
         LeaseTimeToLiveResponse.Builder answer =
-                LeaseTimeToLiveResponse.newBuilder().setID(request.getID());
+                LeaseTimeToLiveResponse.newBuilder().setID(request.getID()).setTTL(-1);
         return keys.lease(caller, request.getID())
                 .thenApply(lease -> {
                     if (request.getKeys())
                         for (Bytes each : keys.listKeys(caller, lease)) answer.addKeys(ResponseMapper.string(each));
                     return answer.setTTL(lease.remainingMillis() / 1_000).setGrantedTTL(lease.ttlMillis() / 1_000);
                 })
-                .exceptionally(failure -> {
-                    if (!GrpcKeepAliveStream.isGone(failure)) throw new CompletionException(failure);
-                    return answer.setTTL(-1);
-                })
-                .thenCompose(response -> headed(
-                        caller,
-                        revision -> response.setHeader(ResponseMapper.header(revision))
-                                .build()));
+                .exceptionally(GrpcKeepAliveStream.ifLeaseGone(answer))
+                .thenCompose(_ -> readHeader(caller))
+                .thenApply(header -> answer.setHeader(header).build());
     }
 
     private CompletableFuture<LeaseLeasesResponse> leases(Principal caller, LeaseLeasesRequest request) {
         return keys.leases(caller)
-                .thenCompose(leases -> headed(caller, revision -> {
+                .thenCompose(leases -> readHeader(caller).thenApply(header -> {
                     LeaseLeasesResponse.Builder answer =
-                            LeaseLeasesResponse.newBuilder().setHeader(ResponseMapper.header(revision));
+                            LeaseLeasesResponse.newBuilder().setHeader(header);
                     for (Long each : leases)
                         answer.addLeases(LeaseStatus.newBuilder().setID(each));
                     return answer.build();
                 }));
     }
 
-    /** Builds a response with this node's revision, which lease operations do not return. */
-    private <R extends MessageLite> CompletableFuture<R> headed(Principal caller, Function<Long, R> answer) {
-        return keys.revision(caller).thenApply(answer);
+    /** Completes with a header that has this node's revision, which lease operations do not return. */
+    private CompletableFuture<ResponseHeader> readHeader(Principal caller) {
+        return keys.revision(caller).thenApply(ResponseMapper::header);
     }
 
     EtcdStream keepAliveStream() {
@@ -139,10 +132,9 @@ final class LeaseCalls {
                 call,
                 keys,
                 bytes -> GrpcMethod.parse(LeaseKeepAliveRequest.parser(), bytes).getID(),
-                (lease, ttlMillis) -> headed(
-                        call.principal(),
-                        revision -> LeaseKeepAliveResponse.newBuilder()
-                                .setHeader(ResponseMapper.header(revision))
+                (lease, ttlMillis) -> readHeader(call.principal())
+                        .thenApply(header -> LeaseKeepAliveResponse.newBuilder()
+                                .setHeader(header)
                                 .setID(lease)
                                 .setTTL(ttlMillis / 1_000)
                                 .build()));

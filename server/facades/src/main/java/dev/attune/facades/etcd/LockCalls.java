@@ -31,7 +31,6 @@ import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.store.CommandResult;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** The services {@code Lock} and {@code Election}. They share one implementation: the leader is the lock holder. */
@@ -235,22 +234,18 @@ final class LockCalls {
                 Operation.Put.of(key, RequestMapper.bytes(request.getValue())).withLease(leader.getLease());
         return writeIfLeader(caller, leader, put).thenApply(done -> {
             if (!KvCalls.result(done, OperationResult.Txn.class).succeeded())
-                throw new CompletionException(
-                        new AttuneException(ErrorCode.FAILED_PRECONDITION, "election: not leader"));
+                throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "election: not leader");
             return headed(done);
         });
     }
 
     private CompletableFuture<LeaderResponse> findLeader(Principal caller, LeaderRequest request) {
-        return new LockQueue(keys, caller, RequestMapper.bytes(request.getName()))
-                .first()
-                .thenApply(done -> {
-                    LeaderResponse response = leader(done);
-                    if (!response.hasKv())
-                        throw new CompletionException(
-                                new AttuneException(ErrorCode.FAILED_PRECONDITION, "election: no leader"));
-                    return response;
-                });
+        LockQueue queue = new LockQueue(keys, caller, RequestMapper.bytes(request.getName()));
+        return queue.first().thenApply(done -> {
+            LeaderResponse response = leader(done);
+            if (!response.hasKv()) throw new AttuneException(ErrorCode.FAILED_PRECONDITION, "election: no leader");
+            return response;
+        });
     }
 
     /** Returns the leader response, which has no key if there is no leader. */

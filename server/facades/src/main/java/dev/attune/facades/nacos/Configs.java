@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -118,11 +117,7 @@ final class Configs {
     private CompletableFuture<Optional<NacosConfig>> startRead(Principal caller, Coordinate file, NacosCaller client) {
         return found(() -> watcher.read(caller, file, client))
                 .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))
-                .exceptionally(failure -> {
-                    if (Problems.unwrap(failure) instanceof AttuneException known
-                            && known.code() == ErrorCode.NOT_FOUND) return Optional.empty();
-                    throw new CompletionException(Problems.unwrap(failure));
-                });
+                .exceptionally(Problems.recover(_ -> Optional.empty(), ErrorCode.NOT_FOUND));
     }
 
     private ConfigView describe(Principal caller, NacosConfig config, boolean allMetadata) {

@@ -9,7 +9,7 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
@@ -49,10 +49,9 @@ public final class GrpcKeepAliveStream implements GrpcMethod.Inbound {
         this.answer = answer;
     }
 
-    /** Returns whether a failure means that the lease has expired or never existed. */
-    public static boolean isGone(Throwable failure) {
-        return Problems.unwrap(failure) instanceof AttuneException known
-                && (known.code() == ErrorCode.LEASE_NOT_FOUND || known.code() == ErrorCode.NOT_FOUND);
+    /** Returns a handler for {@code exceptionally} that gives {@code result} if the lease has expired or never existed. */
+    public static <T> Function<Throwable, T> ifLeaseGone(T result) {
+        return Problems.recover(_ -> result, ErrorCode.LEASE_NOT_FOUND, ErrorCode.NOT_FOUND);
     }
 
     @Override
@@ -86,11 +85,8 @@ public final class GrpcKeepAliveStream implements GrpcMethod.Inbound {
         }
         busy = true;
         keys.keepAlive(call.principal(), id)
-                .exceptionally(failure -> {
-                    // An expired lease gets a response with a TTL of 0, not an error.
-                    if (isGone(failure)) return 0L;
-                    throw new CompletionException(failure);
-                })
+                // An expired lease gets a response with a TTL of 0, not an error.
+                .exceptionally(ifLeaseGone(0L))
                 .thenCompose(ttlMillis -> answer.of(id, ttlMillis))
                 .whenComplete((response, failure) -> {
                     if (failure != null) {

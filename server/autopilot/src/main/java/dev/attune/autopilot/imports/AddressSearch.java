@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -18,40 +17,35 @@ import java.util.stream.Stream;
  * @param select runs queries
  * @param targets lists the labels of the scrape targets, each with its address
  */
-record AddressSearch(
-        Function<List<String>, CompletableFuture<List<RawSeries>>> select,
-        Supplier<CompletableFuture<List<RawSeries>>> targets) {
+record AddressSearch(Function<List<String>, List<RawSeries>> select, Supplier<List<RawSeries>> targets) {
     private static final List<String> NAMESPACE_LABELS = List.of("namespace", "k8s_namespace_name");
     private static final List<String> INFO_LABELS =
             List.of("k8s_pod_name", "k8s_namespace_name", "k8s_pod_ip", "host_name", "host_ip");
     private static final List<String> POD_IP = List.of("pod_ip");
 
     /** Returns the same processes with what OTLP's resources, kube-state-metrics and the list of targets say about them. */
-    <T> CompletableFuture<Map<ScrapedProcess, T>> complete(Map<ScrapedProcess, T> processes) {
-        return extend(processes, this::readResources)
-                .thenCompose(each -> extend(each, this::readPods))
-                .thenCompose(each -> extend(each, _ -> targets.get().thenApply(all -> joinByInstance(all, POD_IP))));
+    <T> Map<ScrapedProcess, T> complete(Map<ScrapedProcess, T> processes) {
+        Map<ScrapedProcess, T> extended = extend(extend(processes, this::readResources), this::readPods);
+        return extend(extended, _ -> joinByInstance(targets.get(), POD_IP));
     }
 
     private interface InfoMetric extends Function<ScrapedProcess, Map<String, String>> {}
 
-    private static <T> CompletableFuture<Map<ScrapedProcess, T>> extend(
-            Map<ScrapedProcess, T> processes, Function<List<ScrapedProcess>, CompletableFuture<InfoMetric>> source) {
+    private static <T> Map<ScrapedProcess, T> extend(
+            Map<ScrapedProcess, T> processes, Function<List<ScrapedProcess>, InfoMetric> source) {
         List<ScrapedProcess> lacking =
                 processes.keySet().stream().filter(each -> !each.hasAddress()).toList();
-        if (lacking.isEmpty()) return CompletableFuture.completedFuture(processes);
-        return source.apply(lacking).thenApply(info -> {
-            Map<ScrapedProcess, T> extended = new HashMap<>();
-            processes.forEach(
-                    (each, value) -> extended.put(each.hasAddress() ? each : each.withInfo(info.apply(each)), value));
-            return extended;
-        });
+        if (lacking.isEmpty()) return processes;
+        InfoMetric info = source.apply(lacking);
+        Map<ScrapedProcess, T> extended = new HashMap<>();
+        processes.forEach(
+                (each, value) -> extended.put(each.hasAddress() ? each : each.withInfo(info.apply(each)), value));
+        return extended;
     }
 
-    private CompletableFuture<InfoMetric> readResources(List<ScrapedProcess> processes) {
+    private InfoMetric readResources(List<ScrapedProcess> processes) {
         Stream<String> instances = processes.stream().map(each -> each.labels().getOrDefault("instance", ""));
-        return select.apply(WorkQueries.readInfo("target_info", "instance", instances))
-                .thenApply(series -> joinByInstance(series, INFO_LABELS));
+        return joinByInstance(select.apply(WorkQueries.readInfo("target_info", "instance", instances)), INFO_LABELS);
     }
 
     private static InfoMetric joinByInstance(List<RawSeries> series, List<String> wanted) {
@@ -68,21 +62,19 @@ record AddressSearch(
                 .toList();
     }
 
-    private CompletableFuture<InfoMetric> readPods(List<ScrapedProcess> processes) {
+    private InfoMetric readPods(List<ScrapedProcess> processes) {
         Stream<String> names = processes.stream().flatMap(each -> each.listNames().stream());
-        return select.apply(WorkQueries.readInfo("kube_pod_info", "pod", names)).thenApply(series -> {
-            Map<String, List<RawSeries>> byPod = series.stream()
-                    .collect(Collectors.groupingBy(each -> each.labels().getOrDefault("pod", "")));
-            return process -> {
-                String namespace = process.find(NAMESPACE_LABELS);
-                List<RawSeries> pods = process.listNames().stream()
-                        .flatMap(each -> byPod.getOrDefault(each, List.of()).stream())
-                        .filter(each -> namespace.isEmpty()
-                                || namespace.equals(each.labels().get("namespace")))
-                        .toList();
-                return agree(pods, POD_IP);
-            };
-        });
+        Map<String, List<RawSeries>> byPod = select.apply(WorkQueries.readInfo("kube_pod_info", "pod", names)).stream()
+                .collect(Collectors.groupingBy(each -> each.labels().getOrDefault("pod", "")));
+        return process -> {
+            String namespace = process.find(NAMESPACE_LABELS);
+            List<RawSeries> pods = process.listNames().stream()
+                    .flatMap(each -> byPod.getOrDefault(each, List.of()).stream())
+                    .filter(each -> namespace.isEmpty()
+                            || namespace.equals(each.labels().get("namespace")))
+                    .toList();
+            return agree(pods, POD_IP);
+        };
     }
 
     /** Returns the labels for which the series have exactly one value. */

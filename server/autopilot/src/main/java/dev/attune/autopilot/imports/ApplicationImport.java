@@ -8,19 +8,19 @@ import dev.attune.autopilot.signals.InstanceNames;
 import dev.attune.autopilot.signals.LeaderSignalStore;
 import dev.attune.autopilot.signals.MetricCoverage;
 import dev.attune.autopilot.signals.SignalScope;
-import dev.attune.http.Problems;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
+import dev.attune.services.base.concurrent.BlockingCalls;
 import dev.attune.signals.series.Steps;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -82,21 +82,23 @@ final class ApplicationImport {
     }
 
     /**
-     * Reads the new samples. Fails with an {@link AttuneException} whose message says what went wrong.
+     * Reads the new samples; blocks. Fails with an {@link AttuneException} whose message says what went wrong.
      *
      * @param replays whether it reads the past too, and replaces what the store has
      */
-    CompletableFuture<MetricCoverage> read(boolean replays, ResponseBudget budget, long nowMillis) {
+    MetricCoverage read(boolean replays, ResponseBudget budget, long nowMillis) {
         WorkQueries queries = new WorkQueries(signals.listOwnTimers(scope));
         List<InstanceNames> instances = signals.listNames(scope);
         boolean isCurrent =
                 !replays && instances.equals(matchedInstances) && nowMillis < matchedMillis + steps.times(MATCH_STEPS);
-        CompletableFuture<Void> matching = isCurrent
-                ? CompletableFuture.completedFuture(null)
-                : select(queries.findProcesses(scope.application(), instances), budget, nowMillis)
-                        .thenCompose(found -> match(found, instances, budget, nowMillis));
-        return matching.thenCompose(matched -> readSamples(queries, replays, budget, nowMillis))
-                .thenApplyAsync(series -> ingest(series, replays, nowMillis), workers);
+        if (!isCurrent)
+            match(
+                    select(queries.findProcesses(scope.application(), instances), budget, nowMillis),
+                    instances,
+                    budget,
+                    nowMillis);
+        List<RawSeries> series = readSamples(queries, replays, budget, nowMillis);
+        return BlockingCalls.runOn(workers, () -> ingest(series, replays, nowMillis));
     }
 
     /** Returns by how much the reports are moved to the present, because their samples arrive that late. Thread-safe. */
@@ -105,22 +107,16 @@ final class ApplicationImport {
     }
 
     /** Runs one query after the other. */
-    private CompletableFuture<List<RawSeries>> select(List<String> queries, ResponseBudget budget, long atMillis) {
-        CompletableFuture<List<RawSeries>> all = CompletableFuture.completedFuture(List.of());
-        for (String query : queries)
-            all = all.thenCompose(earlier -> prometheus
-                    .select(scope.environment(), query, atMillis, budget, workers)
-                    .thenApply(next ->
-                            Stream.concat(earlier.stream(), next.stream()).toList()));
+    private List<RawSeries> select(List<String> queries, ResponseBudget budget, long atMillis) {
         // The results of two queries can overlap.
-        return all.thenApply(series -> {
-            Set<Map<String, String>> seen = new HashSet<>();
-            return series.stream().filter(each -> seen.add(each.labels())).toList();
-        });
+        Map<Map<String, String>, RawSeries> all = new LinkedHashMap<>();
+        for (String query : queries)
+            for (RawSeries each : prometheus.select(scope.environment(), query, atMillis, budget, workers))
+                all.putIfAbsent(each.labels(), each);
+        return List.copyOf(all.values());
     }
 
-    private CompletableFuture<Void> match(
-            List<RawSeries> found, List<InstanceNames> instances, ResponseBudget budget, long nowMillis) {
+    private void match(List<RawSeries> found, List<InstanceNames> instances, ResponseBudget budget, long nowMillis) {
         Map<ScrapedProcess, Set<String>> processes = new HashMap<>();
         Map<Map<String, String>, Integer> series = new HashMap<>();
         for (RawSeries each : found) {
@@ -133,24 +129,21 @@ final class ApplicationImport {
         AddressSearch search = new AddressSearch(
                 queries -> select(queries, budget, nowMillis),
                 () -> prometheus.listTargets(scope.environment(), budget, workers));
-        boolean isComplete = new TargetMatcher(listRivals())
-                        .match(scope, processes)
-                        .matched()
-                        .size()
-                == instances.size();
-        return (isComplete ? CompletableFuture.completedFuture(processes) : search.complete(processes))
-                .thenAccept(all -> {
-                    assign(all, instances, each -> series.getOrDefault(each.selectShared(), 0));
-                    matchedInstances = instances;
-                    matchedMillis = nowMillis;
-                });
+        if (findMatches(processes).matched().size() != instances.size()) processes = search.complete(processes);
+        assign(processes, instances, each -> series.getOrDefault(each.selectShared(), 0));
+        matchedInstances = instances;
+        matchedMillis = nowMillis;
+    }
+
+    private TargetMatcher.Result findMatches(Map<ScrapedProcess, Set<String>> processes) {
+        return BlockingCalls.runOn(workers, () -> new TargetMatcher(listRivals()).match(scope, processes));
     }
 
     private void assign(
             Map<ScrapedProcess, Set<String>> processes,
             List<InstanceNames> instances,
             ToIntFunction<ScrapedProcess> countSeries) {
-        matches = new TargetMatcher(listRivals()).match(scope, processes);
+        matches = findMatches(processes);
         // A process that hangs fails its scrapes, and must stay matched.
         Set<String> connected = instances.stream().map(InstanceNames::id).collect(Collectors.toSet());
         histories.entrySet().removeIf(each -> {
@@ -182,9 +175,8 @@ final class ApplicationImport {
                 .toList();
     }
 
-    private CompletableFuture<List<RawSeries>> readSamples(
-            WorkQueries queries, boolean replays, ResponseBudget budget, long nowMillis) {
-        if (histories.isEmpty()) return CompletableFuture.completedFuture(List.of());
+    private List<RawSeries> readSamples(WorkQueries queries, boolean replays, ResponseBudget budget, long nowMillis) {
+        if (histories.isEmpty()) return List.of();
         if (seriesCount > SERIES_MAX)
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
@@ -196,13 +188,14 @@ final class ApplicationImport {
         List<ScrapedProcess> processes =
                 histories.values().stream().map(ScrapeHistory::process).toList();
         readsCalls |= replays;
-        return select(queries.readSamples(processes, windowMillis, readsCalls), budget, atMillis)
-                .exceptionallyCompose(failure -> {
-                    if (!readsCalls || !isTooLarge(failure)) return CompletableFuture.failedFuture(failure);
-                    // Many callees must not cost the application's own work.
-                    readsCalls = false;
-                    return select(queries.readSamples(processes, windowMillis, false), budget, atMillis);
-                });
+        try {
+            return select(queries.readSamples(processes, windowMillis, readsCalls), budget, atMillis);
+        } catch (AttuneException e) {
+            if (!readsCalls || e.code() != ErrorCode.TOO_LARGE) throw e;
+            // Many callees must not cost the application's own work.
+            readsCalls = false;
+            return select(queries.readSamples(processes, windowMillis, false), budget, atMillis);
+        }
     }
 
     /** Returns how far back the samples may lie that are still missing. */
@@ -212,10 +205,6 @@ final class ApplicationImport {
                 .filter(each -> each <= steps.times(DELAY_STEPS_MAX))
                 .max()
                 .orElse(0);
-    }
-
-    private static boolean isTooLarge(Throwable failure) {
-        return Problems.unwrap(failure) instanceof AttuneException known && known.code() == ErrorCode.TOO_LARGE;
     }
 
     private MetricCoverage ingest(List<RawSeries> series, boolean replays, long nowMillis) {

@@ -81,7 +81,8 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
         String gapReason = SLOW;
         String loggedFailure = "";
 
-        @Nullable MetricCoverage coverage;
+        @Nullable
+        MetricCoverage coverage;
 
         Session(SignalScope scope) {
             this.scope = scope;
@@ -209,8 +210,8 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
     private void read(Session session, long nowMillis) {
         boolean replays = session.isInGap(nowMillis);
         ResponseBudget budget = new ResponseBudget(RESPONSE_BUDGET, () -> noteOverdue(session));
-        var unused = CompletableFuture.completedFuture(session.source)
-                .thenComposeAsync(source -> source.read(replays, budget, nowMillis), workers)
+        var unused = CompletableFuture.supplyAsync(
+                        () -> session.source.read(replays, budget, nowMillis), Thread::startVirtualThread)
                 .whenComplete((coverage, failure) -> finish(session, coverage, failure));
     }
 

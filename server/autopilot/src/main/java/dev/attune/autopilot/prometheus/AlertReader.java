@@ -8,48 +8,49 @@ import dev.attune.signals.series.Reading;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads whether an alert fires. An alert that neither Alertmanager nor Prometheus knows is missing data, not a quiet alert. */
+/** Reads whether an alert fires. An alert that neither Alertmanager nor Prometheus knows is missing data, not a quiet alert. Blocks. */
 record AlertReader(AlertService alerts, PrometheusClient prometheus) {
     private static final Reading FIRING = new Reading(1, 1, 0, "");
     private static final Reading QUIET = new Reading(0, 1, 0, "");
 
-    /** Completes with 1 for a firing alert and 0 for a quiet one. */
-    CompletableFuture<Reading> read(SignalScope scope, String name) {
-        return alerts.read(scope).thenCompose(received -> {
-            if (received.isFiring(name)) return confirmFiring(scope, name);
-            if (received.known().contains(name)) return CompletableFuture.completedFuture(QUIET);
-            return prometheus.listAlertRules(scope.environment()).thenCompose(rules -> {
-                if (rules.names().contains(name)) return readUnsent(scope, name);
-                // Read again, so that a poll does not retain the alerts while it waits for Prometheus.
-                return alerts.read(scope).thenApply(current -> describeUnknown(scope, name, rules, current));
-            });
-        });
+    /** Returns 1 for a firing alert and 0 for a quiet one. */
+    Reading read(SignalScope scope, String name) {
+        Reading received = readReceived(scope, name);
+        if (received.isMissing()) return readUnsent(scope, name);
+        // Alertmanager never reports the end of a silenced alert, so Prometheus decides if it has the rule.
+        boolean hasEnded = received.equals(FIRING)
+                && hasRule(scope, name)
+                && countFiring(scope, name, "").value() == 0;
+        return hasEnded ? QUIET : received;
+    }
+
+    /** A poll must not retain the alerts while it waits for Prometheus. */
+    private Reading readReceived(SignalScope scope, String name) {
+        FiringAlerts received = alerts.read(scope);
+        if (received.isFiring(name)) return FIRING;
+        return received.known().contains(name) ? QUIET : missing("never sent");
     }
 
     /**
-     * Completes with the state of an alert for {@link ExternalQuery.Source#ALERT_RULE}. Only Prometheus knows an earlier state.
+     * Returns the state of an alert for {@link ExternalQuery.Source#ALERT_RULE}. Only Prometheus knows an earlier state.
      *
      * @param known the applications of the cluster. An alert does not count if its labels name another of them, or another environment
      */
-    CompletableFuture<Reading> readRule(SignalScope scope, ExternalQuery alert, List<SignalScope> known) {
-        return prometheus.listAlertRules(scope.environment()).thenCompose(rules -> {
-            if (!rules.names().contains(alert.text())) return read(scope, alert.text());
-            String matchers = exclude(List.of("app", "application", "service"), known, SignalScope::application, scope)
-                    + exclude(List.of("env", "environment"), known, SignalScope::environment, scope);
-            String state = "max(" + select(alert.text(), "firing", matchers) + ") or max("
-                    + select(alert.text(), "pending", matchers) + ") * " + ExternalQuery.PENDING + " or vector(0)";
-            return prometheus
-                    .query(
-                            scope,
-                            new ExternalQuery(ExternalQuery.Source.PROMETHEUS, state, alert.atMillis(), ""),
-                            List.of())
-                    .thenApply(PrometheusResponse::reading);
-        });
+    Reading readRule(SignalScope scope, ExternalQuery alert, List<SignalScope> known) {
+        if (!hasRule(scope, alert.text())) return read(scope, alert.text());
+        String matchers = exclude(List.of("app", "application", "service"), known, SignalScope::application, scope)
+                + exclude(List.of("env", "environment"), known, SignalScope::environment, scope);
+        String state = "max(" + select(alert.text(), "firing", matchers) + ") or max("
+                + select(alert.text(), "pending", matchers) + ") * " + ExternalQuery.PENDING + " or vector(0)";
+        return query(scope, new ExternalQuery(ExternalQuery.Source.PROMETHEUS, state, alert.atMillis(), ""));
+    }
+
+    private boolean hasRule(SignalScope scope, String name) {
+        return prometheus.listAlertRules(scope.environment()).names().contains(name);
     }
 
     private static String exclude(
@@ -67,26 +68,24 @@ record AlertReader(AlertService alerts, PrometheusClient prometheus) {
     private static Reading describeUnknown(SignalScope scope, String name, AlertRules rules, FiringAlerts received) {
         Set<String> names = new TreeSet<>(rules.names());
         names.addAll(received.known());
-        return new Reading(
-                Double.NaN,
-                0,
-                0,
-                "Alertmanager has never sent the alert " + name + " for " + scope + ", and "
-                        + (rules.problem().isEmpty() ? "Prometheus has no such rule" : rules.problem())
-                        + SpellChecker.describeNearest(name, names));
+        return missing("Alertmanager has never sent the alert " + name + " for " + scope + ", and "
+                + (rules.problem().isEmpty() ? "Prometheus has no such rule" : rules.problem())
+                + SpellChecker.describeNearest(name, names));
     }
 
     /** The route of an alert that has never arrived may be broken, so it is quiet only if Prometheus says so. */
-    private CompletableFuture<Reading> readUnsent(SignalScope scope, String name) {
-        return countFiring(scope, name, excludeOtherApplications(scope))
-                .thenApply(response -> response.reading().value() > 0
-                        ? new Reading(
-                                Double.NaN,
-                                0,
-                                0,
-                                "the alert " + name + " fires in Prometheus, but Alertmanager has never sent it for "
-                                        + scope + "; check its route")
-                        : response.reading());
+    private Reading readUnsent(SignalScope scope, String name) {
+        AlertRules rules = prometheus.listAlertRules(scope.environment());
+        if (!rules.names().contains(name)) return describeUnknown(scope, name, rules, alerts.read(scope));
+        Reading firing = countFiring(scope, name, excludeOtherApplications(scope));
+        if (firing.value() > 0)
+            return missing("the alert " + name + " fires in Prometheus, but Alertmanager has never sent it for " + scope
+                    + "; check its route");
+        return firing;
+    }
+
+    private static Reading missing(String reason) {
+        return new Reading(Double.NaN, 0, 0, reason);
     }
 
     /** One rule can serve many applications. Returns matchers that leave out the alerts whose labels name another one. */
@@ -97,19 +96,12 @@ record AlertReader(AlertService alerts, PrometheusClient prometheus) {
                 .collect(Collectors.joining());
     }
 
-    /** Alertmanager never reports the end of a silenced alert, so Prometheus decides if it has the rule. */
-    private CompletableFuture<Reading> confirmFiring(SignalScope scope, String name) {
-        return prometheus
-                .listAlertRules(scope.environment())
-                .thenCompose(rules -> rules.names().contains(name)
-                        ? countFiring(scope, name, "")
-                                .thenApply(response -> response.reading().value() == 0 ? QUIET : FIRING)
-                        : CompletableFuture.completedFuture(FIRING));
+    private Reading countFiring(SignalScope scope, String name, String matchers) {
+        return query(scope, ExternalQuery.promQl("count(" + select(name, "firing", matchers) + ") or vector(0)"));
     }
 
-    private CompletableFuture<PrometheusResponse> countFiring(SignalScope scope, String name, String matchers) {
-        return prometheus.query(
-                scope, ExternalQuery.promQl("count(" + select(name, "firing", matchers) + ") or vector(0)"), List.of());
+    private Reading query(SignalScope scope, ExternalQuery query) {
+        return prometheus.query(scope, query, List.of()).reading();
     }
 
     private static String select(String name, String state, String matchers) {

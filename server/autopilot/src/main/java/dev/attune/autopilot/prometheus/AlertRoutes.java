@@ -12,7 +12,6 @@ import dev.attune.http.Route;
 import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.services.files.FileRequests;
-import java.util.concurrent.CompletableFuture;
 
 /** The webhook for an Alertmanager, and the list of firing alerts. */
 public final class AlertRoutes implements Routes {
@@ -33,7 +32,7 @@ public final class AlertRoutes implements Routes {
                         .returns(200, AlertReceipt.class)
                         .summary(
                                 "Receives the webhook of an Alertmanager. Firing alerts can fail guards and trigger policies."));
-        table.add(Route.getAsync(PATH, Permission.READ, "listAlerts", this::list)
+        table.add(Route.get(PATH, Permission.READ, "listAlerts", this::list)
                 .needs(Verb.READ)
                 .returns(200, AlertList.class)
                 .summary("Lists the firing alerts of an application."));
@@ -45,9 +44,8 @@ public final class AlertRoutes implements Routes {
         return Reply.json(200, new AlertReceipt(notification.alerts().size()));
     }
 
-    private CompletableFuture<Reply> list(Request request) {
-        return alerts.list(request.principal(), scope(request))
-                .thenApply(firing -> Reply.json(200, toResponse(firing)));
+    private Reply list(Request request) {
+        return Reply.json(200, toResponse(alerts.list(request.principal(), scope(request))));
     }
 
     private static SignalScope scope(Request request) {

@@ -15,9 +15,8 @@ import dev.attune.services.base.keyspace.Transactions;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
-/** Stores the alerts of applications in the replicated store, so that they survive a change of leader. Thread-safe. */
+/** Stores the alerts of applications in the replicated store, so that they survive a change of leader. Thread-safe; blocks. */
 public final class AlertService {
 
     private final KeyspaceClient keyspace;
@@ -28,7 +27,7 @@ public final class AlertService {
         this.clock = clock;
     }
 
-    /** Applies a notification and returns the firing alerts. Idempotent; blocks. */
+    /** Applies a notification and returns the firing alerts. Idempotent. */
     public FiringAlerts receive(Principal caller, SignalScope scope, AlertNotification notification) {
         caller.require(List.of(Verb.REPORT), scope.environment(), scope.application(), "");
         Bytes key = key(scope);
@@ -45,15 +44,13 @@ public final class AlertService {
     }
 
     /** Returns the firing alerts. */
-    public CompletableFuture<FiringAlerts> list(Principal caller, SignalScope scope) {
+    public FiringAlerts list(Principal caller, SignalScope scope) {
         caller.require(List.of(Verb.READ), scope.environment(), scope.application(), "");
         return read(scope);
     }
 
-    CompletableFuture<FiringAlerts> read(SignalScope scope) {
-        return keyspace.async()
-                .one(key(scope), ReadLevel.LINEARIZABLE)
-                .thenApply(stored -> decode(stored).withoutExpired(clock.millis()));
+    FiringAlerts read(SignalScope scope) {
+        return decode(keyspace.one(key(scope), ReadLevel.LINEARIZABLE)).withoutExpired(clock.millis());
     }
 
     private static FiringAlerts decode(Optional<KeyValue> stored) {

@@ -7,7 +7,6 @@ import dev.attune.health.guards.GuardSpec;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
-import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.services.delivery.rollouts.GuardCheck;
 import dev.attune.services.files.policies.InstanceReader;
@@ -43,14 +42,14 @@ public record ExternalGuardCheck(
 
     private String findProblem(SignalScope scope, GuardSpec guard) {
         if (guard instanceof GuardSpec.PromQl promQl) {
-            PrometheusResponse response = Futures.await(prometheus.query(
+            PrometheusResponse response = prometheus.query(
                     scope,
                     ExternalQuery.promQl(PromQlTemplate.fill(promQl.query().text(), NO_GROUPS)),
-                    List.of()));
+                    List.of());
             return response.failed() ? response.reading().missing() : findAbsentSeries(scope, promQl);
         }
         if (guard instanceof GuardSpec.Alert alert) {
-            Reading firing = Futures.await(new AlertReader(alerts, prometheus).read(scope, alert.name()));
+            Reading firing = new AlertReader(alerts, prometheus).read(scope, alert.name());
             return firing.value() > 0
                     ? "the alert " + alert.name() + " is already firing for " + scope
                     : firing.missing();
@@ -99,8 +98,8 @@ public record ExternalGuardCheck(
 
     private PrometheusResponse query(SignalScope scope, String promQl, List<String> ids) {
         String any = PromQlTemplate.matchAny(ids);
-        return Futures.await(prometheus.query(
-                scope, ExternalQuery.promQl(PromQlTemplate.fill(promQl, Map.of("canary", any, "group", any))), ids));
+        return prometheus.query(
+                scope, ExternalQuery.promQl(PromQlTemplate.fill(promQl, Map.of("canary", any, "group", any))), ids);
     }
 
     private static void refuse(GuardSpec guard, String problem) {

@@ -4,6 +4,8 @@ import dev.attune.autopilot.signals.LeaderSignalStore;
 import dev.attune.autopilot.signals.SignalScope;
 import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryPool;
+import dev.attune.http.memory.Reservation;
+import dev.attune.services.base.concurrent.Futures;
 import dev.attune.signals.series.ExternalQuery;
 import dev.attune.signals.series.PromQlTemplate;
 import dev.attune.signals.series.Reading;
@@ -27,7 +29,7 @@ public final class ExternalQueryPoller {
     private final LeaderSignalStore signals;
     private final PrometheusClient prometheus;
     private final AlertService alerts;
-    private final Executor workers;
+    private final Executor tasks;
     private final Clock clock;
     private final MemoryPool memory;
     private final Set<Poll> inFlight = ConcurrentHashMap.newKeySet();
@@ -38,25 +40,21 @@ public final class ExternalQueryPoller {
             LeaderSignalStore signals,
             PrometheusClient prometheus,
             AlertService alerts,
-            Executor workers,
+            Executor tasks,
             Clock clock,
             MemoryPool memory) {
         this.memory = memory;
         this.signals = signals;
         this.prometheus = prometheus;
         this.alerts = alerts;
-        this.workers = workers;
+        this.tasks = tasks;
         this.clock = clock;
     }
 
     private record Poll(SignalScope scope, ExternalQuery query) {}
 
     /** Starts the polls that are due, and does not wait for their results. Call it about once a second. */
-    public CompletableFuture<Void> pollDue() {
-        return CompletableFuture.runAsync(this::startPolls, workers);
-    }
-
-    private synchronized void startPolls() {
+    public synchronized void pollDue() {
         long now = clock.millis();
         if (signals.steps().at(now) != step) startedInStep.clear();
         step = signals.steps().at(now);
@@ -65,30 +63,33 @@ public final class ExternalQueryPoller {
                     signals.ask(scope, now, view -> view.store().external().listRegistered(now))) {
                 Poll poll = new Poll(scope, query);
                 if (inFlight.size() >= IN_FLIGHT_MAX) return;
-                if (startedInStep.add(poll) && inFlight.add(poll)) start(poll);
+                if (startedInStep.add(poll) && inFlight.add(poll)) tasks.execute(() -> run(poll));
             }
         }
     }
 
-    private void start(Poll poll) {
-        CompletableFuture.completedFuture(poll)
-                .thenCompose(
-                        _ -> fetch(poll, signals.fleet(poll.scope).cohorts().keySet()))
-                .exceptionally(failure -> new Reading(
-                        Double.NaN,
-                        0,
-                        0,
-                        "the poll failed: " + Problems.unwrap(failure).getMessage()))
-                .thenAcceptAsync(reading -> record(poll, reading), workers)
-                .whenComplete((done, failure) -> inFlight.remove(poll));
+    private void run(Poll poll) {
+        try {
+            record(poll, read(poll, signals.fleet(poll.scope).cohorts().keySet()));
+        } catch (RuntimeException e) {
+            record(
+                    poll,
+                    new Reading(
+                            Double.NaN,
+                            0,
+                            0,
+                            "the poll failed: " + Problems.unwrap(e).getMessage()));
+        } finally {
+            inFlight.remove(poll);
+        }
     }
 
-    /** Runs a query at once, on any node, and does not record its result. */
+    /** Starts a query at once, on any node, and does not record its result. */
     CompletableFuture<Reading> fetch(SignalScope scope, ExternalQuery query, Set<String> instances) {
-        return fetch(new Poll(scope, query), instances);
+        return CompletableFuture.supplyAsync(() -> read(new Poll(scope, query), instances), tasks);
     }
 
-    private CompletableFuture<Reading> fetch(Poll poll, Set<String> instances) {
+    private Reading read(Poll poll, Set<String> instances) {
         if (poll.query.source() == ExternalQuery.Source.ALERT_RULE)
             return new AlertReader(alerts, prometheus).readRule(poll.scope, poll.query, signals.listConnected());
         if (poll.query.source() == ExternalQuery.Source.ALERTMANAGER)
@@ -97,18 +98,18 @@ public final class ExternalQueryPoller {
         Map<String, String> values = Map.of("instances", PromQlTemplate.matchAny(instances));
         long length = PromQlTemplate.measureFilled(poll.query.text(), values)
                 + PromQlTemplate.measureFilled(poll.query.presence(), values);
-        return memory.during(CHARACTER_BYTES * length, () -> queryPrometheus(poll, instances));
-    }
-
-    private CompletableFuture<Reading> queryPrometheus(Poll poll, Set<String> instances) {
-        CompletableFuture<Reading> result =
-                prometheus.query(poll.scope, poll.query, instances).thenApply(PrometheusResponse::reading);
-        if (poll.query.presence().isEmpty()) return result;
-        var presence = new ExternalQuery(poll.query.source(), poll.query.presence(), poll.query.atMillis(), "");
-        return result.thenCombine(prometheus.query(poll.scope, presence, instances), (reading, found) -> {
+        Reservation held = memory.reserve(CHARACTER_BYTES * length);
+        try (held) {
+            if (poll.query.presence().isEmpty())
+                return prometheus.query(poll.scope, poll.query, instances).reading();
+            var presence = new ExternalQuery(poll.query.source(), poll.query.presence(), poll.query.atMillis(), "");
+            var search = CompletableFuture.supplyAsync(() -> prometheus.query(poll.scope, presence, instances), tasks);
+            Reading reading =
+                    prometheus.query(poll.scope, poll.query, instances).reading();
+            PrometheusResponse found = Futures.await(search);
             if (found.failed()) return found.reading();
             return found.reading().isMissing() ? new Reading(Double.NaN, 0, 0, NO_SERIES) : reading;
-        });
+        }
     }
 
     private void record(Poll poll, Reading reading) {

@@ -9,6 +9,8 @@ import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
+import dev.attune.services.base.concurrent.BlockingCalls;
+import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.node.autopilot.PrometheusServer;
 import dev.attune.signals.series.ExternalQuery;
 import dev.attune.signals.series.PromQlTemplate;
@@ -16,6 +18,7 @@ import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -30,6 +33,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongPredicate;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
@@ -37,8 +41,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Sends instant queries to the configured servers, within limits of time and size. Thread-safe. Calls do not wait for
- * the network, but the first one blocks while it creates the HTTP client and loads TLS.
+ * Sends instant queries to the configured servers, within limits of time and size. Thread-safe. Calls block.
  */
 public final class PrometheusClient {
     private static final Logger LOG = LoggerFactory.getLogger(PrometheusClient.class);
@@ -72,32 +75,30 @@ public final class PrometheusClient {
     }
 
     /**
-     * Fills the placeholders of the application and runs a query. The future never fails.
+     * Fills the placeholders of the application and runs a query. A failure is part of the response.
      *
      * @param instances the ids of the connected instances
      */
-    CompletableFuture<PrometheusResponse> query(SignalScope scope, ExternalQuery query, Collection<String> instances) {
+    PrometheusResponse query(SignalScope scope, ExternalQuery query, Collection<String> instances) {
         PrometheusServer server = findServer(scope.environment()).orElse(null);
         if (server == null)
-            return CompletableFuture.completedFuture(PrometheusResponse.failure("no Prometheus is configured for "
-                    + scope.environment() + "; an administrator starts every node with --prometheus URL"));
+            return PrometheusResponse.failure("no Prometheus is configured for " + scope.environment()
+                    + "; an administrator starts every node with --prometheus URL");
+        String ids = PromQlTemplate.matchAny(instances);
         String text = PromQlTemplate.fill(
-                query.text(),
-                Map.of(
-                        "env",
-                        scope.environment(),
-                        "app",
-                        scope.application(),
-                        "instances",
-                        PromQlTemplate.matchAny(instances)));
-        Reservation held = receiving.reservation();
-        return http(server)
-                .sendAsync(
-                        createQuery(server, text, query.atMillis()),
-                        head -> new BoundedText(RESPONSE_BYTES_MAX, TIMEOUT, held::tryResize))
-                .thenApply(response -> PrometheusResponse.parse(response.statusCode(), response.body()))
-                .whenComplete((response, failure) -> held.close())
-                .exceptionally(failure -> describe(server, Problems.unwrap(failure)));
+                query.text(), Map.of("env", scope.environment(), "app", scope.application(), "instances", ids));
+        try (Reservation held = receiving.reservation()) {
+            var response = Futures.await(
+                    send(server, createQuery(server, text, query.atMillis()), RESPONSE_BYTES_MAX, held::tryResize));
+            return PrometheusResponse.parse(response.statusCode(), response.body());
+        } catch (RuntimeException e) {
+            return describe(server, Problems.unwrap(e));
+        }
+    }
+
+    private CompletableFuture<HttpResponse<String>> send(
+            PrometheusServer server, HttpRequest request, int bytesMax, LongPredicate reserve) {
+        return http(server).sendAsync(request, _ -> new BoundedText(bytesMax, TIMEOUT, reserve));
     }
 
     /** @param atMillis 0 for the server's present */
@@ -120,27 +121,22 @@ public final class PrometheusClient {
     }
 
     /**
-     * Runs a query that returns many series, on the server of an environment that has one. The future fails with {@code TOO_LARGE}, {@code
+     * Runs a query that returns many series, on the server of an environment that has one. Fails with {@code TOO_LARGE}, {@code
      * UNAVAILABLE}, or {@code INVALID_ARGUMENT} if only this query is refused, and a message that completes a sentence.
      *
-     * @param workers parses the result, and completes the future
+     * @param workers parses the result
      */
-    public CompletableFuture<List<RawSeries>> select(
+    public List<RawSeries> select(
             String environment, String text, long atMillis, ResponseBudget budget, Executor workers) {
         PrometheusServer server = findServer(environment).orElseThrow();
-        Reservation held = selecting.reservation();
-        return budget.count(http(server)
-                        .sendAsync(
-                                createQuery(server, text, atMillis),
-                                head -> new BoundedText(SERIES_BYTES_MAX, TIMEOUT, held::tryResize)))
-                .handleAsync(
-                        (response, failure) -> {
-                            try (held) {
-                                if (failure != null) throw describeSelection(server, Problems.unwrap(failure));
-                                return readSeries(response.statusCode(), response.body());
-                            }
-                        },
-                        workers);
+        try (Reservation held = selecting.reservation()) {
+            var response = Futures.await(
+                    budget.count(send(server, createQuery(server, text, atMillis), SERIES_BYTES_MAX, held::tryResize))
+                            .exceptionally(failure -> {
+                                throw describeSelection(server, Problems.unwrap(failure));
+                            }));
+            return BlockingCalls.runOn(workers, () -> readSeries(response.statusCode(), response.body()));
+        }
     }
 
     private static List<RawSeries> readSeries(int status, String body) {
@@ -151,22 +147,16 @@ public final class PrometheusClient {
     }
 
     /** Returns the labels of the scrape targets, with the host of each as {@code pod_ip}. A server that does not scrape has none. */
-    public CompletableFuture<List<RawSeries>> listTargets(String environment, ResponseBudget budget, Executor workers) {
+    public List<RawSeries> listTargets(String environment, ResponseBudget budget, Executor workers) {
         PrometheusServer server = findServer(environment).orElseThrow();
-        Reservation held = selecting.reservation();
-        return budget.count(http(server)
-                        .sendAsync(
-                                createRequest(server, "targets?state=active").build(),
-                                head -> new BoundedText(TARGETS_BYTES_MAX, TIMEOUT, held::tryResize)))
-                .thenApplyAsync(response -> readTargets(response.body()), workers)
-                .handleAsync(
-                        (targets, failure) -> {
-                            held.close();
-                            if (failure != null)
-                                LOG.debug("event=prometheus-targets-failed server={}", server, failure);
-                            return failure == null ? targets : List.of();
-                        },
-                        workers);
+        HttpRequest request = createRequest(server, "targets?state=active").build();
+        try (Reservation held = selecting.reservation()) {
+            var response = Futures.await(budget.count(send(server, request, TARGETS_BYTES_MAX, held::tryResize)));
+            return BlockingCalls.runOn(workers, () -> readTargets(response.body()));
+        } catch (RuntimeException e) {
+            LOG.debug("event=prometheus-targets-failed server={}", server, e);
+            return List.of();
+        }
     }
 
     private static List<RawSeries> readTargets(String body) {
@@ -190,12 +180,14 @@ public final class PrometheusClient {
 
     private record CachedRules(long requestedNanos, CompletableFuture<AlertRules> result) {}
 
-    /** Returns the alerting rules of an environment's server, which are cached briefly. The future never fails. */
-    synchronized CompletableFuture<AlertRules> listAlertRules(String environment) {
-        PrometheusServer server = findServer(environment).orElse(null);
-        if (server == null)
-            return CompletableFuture.completedFuture(
-                    AlertRules.unknown("no Prometheus is configured to list its rules"));
+    /** Returns the alerting rules of an environment's server, which are cached briefly. A failure is part of the result. */
+    AlertRules listAlertRules(String environment) {
+        return findServer(environment)
+                .map(server -> Futures.await(shareAlertRules(server)))
+                .orElseGet(() -> AlertRules.unknown("no Prometheus is configured to list its rules"));
+    }
+
+    private synchronized CompletableFuture<AlertRules> shareAlertRules(PrometheusServer server) {
         rules.values().removeIf(each -> System.nanoTime() - each.requestedNanos > RULES_VALIDITY.toNanos());
         return rules.computeIfAbsent(server, absent -> new CachedRules(System.nanoTime(), fetchAlertRules(server)))
                 .result;
@@ -203,8 +195,7 @@ public final class PrometheusClient {
 
     private CompletableFuture<AlertRules> fetchAlertRules(PrometheusServer server) {
         HttpRequest.Builder request = createRequest(server, "rules?type=alert&exclude_alerts=true");
-        return http(server)
-                .sendAsync(request.build(), head -> new BoundedText(RULES_BYTES_MAX, TIMEOUT))
+        return send(server, request.build(), RULES_BYTES_MAX, _ -> true)
                 .thenApply(response -> AlertRules.parse(response.statusCode(), response.body()))
                 .exceptionally(failure -> AlertRules.unknown("the rules of Prometheus could not be read ("
                         + Problems.unwrap(failure).getClass().getSimpleName() + ")"));

@@ -25,10 +25,6 @@ public final class BoundedText implements HttpResponse.BodySubscriber<String> {
     private ByteArrayOutputStream received = new ByteArrayOutputStream();
     private Flow.@Nullable Subscription subscription;
 
-    public BoundedText(int bytesMax, Duration timeMax) {
-        this(bytesMax, timeMax, bytes -> true);
-    }
-
     /** @param reserve returns whether there is memory for a body of this size */
     public BoundedText(int bytesMax, Duration timeMax, LongPredicate reserve) {
         this.reserve = reserve;

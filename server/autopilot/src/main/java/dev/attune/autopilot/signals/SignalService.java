@@ -112,11 +112,11 @@ public final class SignalService {
     }
 
     /** Returns the metric settings of an application. */
-    public CompletableFuture<SignalSettings> settings(Principal caller, SignalScope scope) {
+    public SignalSettings settings(Principal caller, SignalScope scope) {
         require(caller, Verb.READ, scope);
-        return reads.async()
-                .one(SignalSettings.key(scope), ReadLevel.LINEARIZABLE)
-                .thenApply(found -> found.map(each -> decode(each.value())).orElse(SignalSettings.NONE));
+        return reads.one(SignalSettings.key(scope), ReadLevel.LINEARIZABLE)
+                .map(each -> decode(each.value()))
+                .orElse(SignalSettings.NONE);
     }
 
     /** Replaces the metric settings and returns the revision. Blocks. The leader connects to any target they name. */

@@ -14,7 +14,6 @@ import dev.attune.http.RouteTable;
 import dev.attune.http.Routes;
 import dev.attune.services.base.keyspace.EditedValue;
 import dev.attune.services.files.FileRequests;
-import java.util.concurrent.CompletableFuture;
 
 /** The REST routes for an application's metric settings. */
 public final class SignalSettingsRoutes implements Routes {
@@ -28,7 +27,7 @@ public final class SignalSettingsRoutes implements Routes {
 
     @Override
     public void mount(RouteTable table) {
-        table.add(Route.getAsync(PATH, Permission.READ, "getSignalSettings", this::get)
+        table.add(Route.get(PATH, Permission.READ, "getSignalSettings", this::get)
                 .needs(Verb.READ)
                 .returns(200, SignalSettingsResponse.class)
                 .headers(ApiHeader.ETAG)
@@ -42,9 +41,9 @@ public final class SignalSettingsRoutes implements Routes {
                 .summary("Replaces the metric settings of an application."));
     }
 
-    private CompletableFuture<Reply> get(Request request) {
-        return signals.settings(request.principal(), SignalRoutes.scope(request))
-                .thenApply(settings -> Reply.json(200, settings.json()).tag(EditedValue.tagOf(settings)));
+    private Reply get(Request request) {
+        SignalSettings settings = signals.settings(request.principal(), SignalRoutes.scope(request));
+        return Reply.json(200, settings.json()).tag(EditedValue.tagOf(settings));
     }
 
     private Reply put(Request request) {

@@ -1,5 +1,7 @@
 package dev.attune.autopilot.verdicts;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.attune.autopilot.signals.LeaderSignalStore;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.EnvironmentSettings;
@@ -7,7 +9,6 @@ import dev.attune.health.guards.GuardSpec;
 import dev.attune.http.Problems;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
-import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.rollout.plan.RolloutKind;
 import dev.attune.rollout.plan.Strategy;
@@ -17,7 +18,6 @@ import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.rollout.record.VerdictRecord;
-import dev.attune.services.base.concurrent.OrderedExecutor;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
 import java.time.Clock;
@@ -49,9 +49,6 @@ public final class CanaryAnalyzer {
 
     private final Dependencies dependencies;
     private final KeyspaceClient reads;
-    // Evaluations share one worker. They do not queue again behind the reports of metrics, or wait for each other's
-    // writes.
-    private final Executor evaluations;
     private final Guards guards;
     private final RolloutTimes times;
     private final Map<String, Optional<List<GuardSpec>>> guarded = new HashMap<>();
@@ -74,56 +71,50 @@ public final class CanaryAnalyzer {
     public CanaryAnalyzer(Dependencies dependencies, Guards guards, RolloutTimes times) {
         this.dependencies = dependencies;
         this.reads = dependencies.reads();
-        this.evaluations =
-                new OrderedExecutor(dependencies.workers(), failure -> LOG.warn("event=verdict-failed", failure));
         this.guards = guards;
         this.times = times;
     }
 
     /** Checks every running rollout. Call it about once a second while this node is the leader. */
     public CompletableFuture<Void> check() {
-        return dependencies.unfinished().get().thenCompose(all -> {
-            forget(all);
-            times.note(all, dependencies.clock().millis());
-            return noteRollbacks(all)
-                    .thenCompose(noted -> CompletableFuture.allOf(all.stream()
-                            .filter(each -> each.record().plan().strategy() instanceof Strategy.Progressive)
-                            .map(this::check)
-                            .toArray(CompletableFuture[]::new)));
-        });
+        return dependencies.unfinished().get().thenComposeAsync(this::checkAll, dependencies.workers());
     }
 
-    /** Reads how the rollouts ended that were running at the previous check. */
-    private synchronized CompletableFuture<Void> noteRollbacks(List<Rollout> running) {
-        List<RolloutRecord> before = runningBefore;
-        runningBefore = running.stream().map(Rollout::record).toList();
-        Set<String> names = runningBefore.stream().map(CanaryAnalyzer::name).collect(Collectors.toSet());
-        return CompletableFuture.allOf(before.stream()
-                .filter(each -> !names.contains(name(each)))
-                .map(this::noteIfRolledBack)
+    /** Evaluations share one worker. They do not queue again behind the reports of metrics, or wait for each other's writes. */
+    private CompletableFuture<Void> checkAll(List<Rollout> all) {
+        forget(all);
+        times.note(all, dependencies.clock().millis());
+        noteRollbacks(all);
+        // A rollout that fails must not stop the others.
+        return CompletableFuture.allOf(all.stream()
+                .filter(each -> each.record().plan().strategy() instanceof Strategy.Progressive
+                        && each.record().phase() == Phase.STAGE)
+                .map(each -> completedFuture(each).thenCompose(this::check))
                 .toArray(CompletableFuture[]::new));
     }
 
-    private CompletableFuture<Void> noteIfRolledBack(RolloutRecord ended) {
-        return reads.async()
-                .one(RolloutKeys.record(ended.environment(), ended.number()), ReadLevel.STALE)
-                .thenAccept(found -> {
-                    if (found.isPresent()
-                            && RolloutRecordCodec.decodeRecord(found.get().value())
-                                            .phase()
-                                    != Phase.COMMITTED)
-                        times.noteRollback(
-                                ended.environment(),
-                                ended.number(),
-                                dependencies.clock().millis());
-                });
+    /** Reads how the rollouts ended that were running at the previous check. */
+    private void noteRollbacks(List<Rollout> running) {
+        List<RolloutRecord> before = runningBefore;
+        runningBefore = running.stream().map(Rollout::record).toList();
+        Set<String> names = runningBefore.stream().map(CanaryAnalyzer::name).collect(Collectors.toSet());
+        for (RolloutRecord each : before)
+            if (!names.contains(name(each)) && isRolledBack(each))
+                times.noteRollback(
+                        each.environment(), each.number(), dependencies.clock().millis());
+    }
+
+    private boolean isRolledBack(RolloutRecord ended) {
+        return reads.one(RolloutKeys.record(ended.environment(), ended.number()), ReadLevel.STALE)
+                .filter(found -> RolloutRecordCodec.decodeRecord(found.value()).phase() != Phase.COMMITTED)
+                .isPresent();
     }
 
     private static String name(RolloutRecord record) {
         return record.environment() + "/" + record.number();
     }
 
-    private synchronized void forget(List<Rollout> running) {
+    private void forget(List<Rollout> running) {
         Set<String> names = new HashSet<>();
         for (Rollout each : running) {
             names.add(name(each.record()));
@@ -139,14 +130,15 @@ public final class CanaryAnalyzer {
 
     private CompletableFuture<Void> check(Rollout rollout) {
         RolloutRecord record = rollout.record();
-        if (record.phase() != Phase.STAGE) return CompletableFuture.completedFuture(null);
-        String name = name(record);
-        Bytes own = RolloutKeys.guards(record.environment(), record.number());
-        if (!mayBeProtected(record)) return check(rollout, name, own);
         Bytes first = RolloutKeys.firstGuards(record.environment(), record.number());
-        return guardsOf(name + FIRST_STAGE, first)
-                .thenCompose(specs ->
-                        specs.isPresent() ? check(rollout, name + FIRST_STAGE, first) : check(rollout, name, own));
+        boolean isFirst = mayBeProtected(record)
+                && guardsOf(name(record) + FIRST_STAGE, first).isPresent();
+        String name = name(record) + (isFirst ? FIRST_STAGE : "");
+        return guardsOf(name, isFirst ? first : RolloutKeys.guards(record.environment(), record.number()))
+                .map(specs -> watches.computeIfAbsent(name, _ -> createWatch(record, name, specs)))
+                .flatMap(watch -> watch.check(rollout, dependencies.clock().millis()))
+                .map(finding -> write(rollout, finding))
+                .orElseGet(() -> completedFuture(null));
     }
 
     private static boolean mayBeProtected(RolloutRecord record) {
@@ -154,25 +146,7 @@ public final class CanaryAnalyzer {
                 && plan.mayBeProtected(record.at().stage());
     }
 
-    private CompletableFuture<Void> check(Rollout rollout, String name, Bytes guardsKey) {
-        return guardsOf(name, guardsKey)
-                .thenComposeAsync(
-                        specs -> {
-                            if (specs.isEmpty()) return CompletableFuture.<Void>completedFuture(null);
-                            StageWatch watch = watch(rollout.record(), name, specs.get());
-                            Optional<StageWatch.Finding> finding =
-                                    watch.check(rollout, dependencies.clock().millis());
-                            return finding.map(each -> write(rollout, each))
-                                    .orElseGet(() -> CompletableFuture.completedFuture(null));
-                        },
-                        evaluations);
-    }
-
-    private StageWatch watch(RolloutRecord record, String name, List<GuardSpec> specs) {
-        synchronized (this) {
-            StageWatch known = watches.get(name);
-            if (known != null) return known;
-        }
+    private StageWatch createWatch(RolloutRecord record, String name, List<GuardSpec> specs) {
         boolean isProtected = record.kind() == RolloutKind.PROTECTED_WRITE || name.endsWith(FIRST_STAGE);
         StageWatch watch = new StageWatch(dependencies.signals(), specs, times);
         if (isProtected)
@@ -181,22 +155,14 @@ public final class CanaryAnalyzer {
                     .orElse(DeliveryDefaults.DEFAULT));
         reads.one(RolloutKeys.verdict(record.environment(), record.number()), ReadLevel.STALE)
                 .ifPresent(stored -> watch.takeOver(RolloutRecordCodec.decodeVerdict(stored.value())));
-        synchronized (this) {
-            watches.put(name, watch);
-        }
         return watch;
     }
 
-    private synchronized CompletableFuture<Optional<List<GuardSpec>>> guardsOf(String name, Bytes key) {
-        Optional<List<GuardSpec>> known = guarded.get(name);
-        if (known != null) return CompletableFuture.completedFuture(known);
-        return reads.async().one(key, ReadLevel.STALE).thenApply(found -> {
-            Optional<List<GuardSpec>> specs = found.map(KeyValue::value).map(each -> guards.read(each.toUtf8()));
-            synchronized (this) {
-                guarded.put(name, specs);
-            }
-            return specs;
-        });
+    private Optional<List<GuardSpec>> guardsOf(String name, Bytes key) {
+        return guarded.computeIfAbsent(
+                name,
+                _ -> reads.one(key, ReadLevel.STALE)
+                        .map(each -> guards.read(each.value().toUtf8())));
     }
 
     /** Stores a verdict only if the rollout record is unchanged, so that it never applies to another step. */

@@ -104,7 +104,7 @@ final class AutopilotWiring implements Autopilot {
                 signals.signals(),
                 prometheus,
                 alerts,
-                host.workers(),
+                host.tasks(),
                 clock,
                 host.memory().requests());
     }
@@ -235,7 +235,7 @@ final class AutopilotWiring implements Autopilot {
         new AlertRoutes(alerts).mount(table);
         signals.start();
 
-        leader.every(1, "external-queries", () -> Futures.await(poller.pollDue()));
+        leader.every(1, "external-queries", poller::pollDue);
         leader.every(1, "prometheus-import", imports::runRound);
         new Scraper(
                         signals,

@@ -55,14 +55,12 @@ final class PrometheusClientTest {
         ExternalQuery query = ExternalQuery.promQl("up{job=\"$app\",pod=~\"$instances\"}");
         try {
             assertThat(client.query(ORDERS, query, List.of("a.1", "b"))
-                            .join()
                             .reading()
                             .missing())
                     .contains("401")
                     .doesNotContain("hidden");
             assertThat(received.get()).startsWith("Bearer hidden query=up{job=\"orders\",pod=~\"(?:a[.]1|b)\"}");
             assertThat(client.query(new SignalScope("dev", "orders"), query, List.of())
-                            .join()
                             .reading()
                             .missing())
                     .contains("no Prometheus is configured for dev");
@@ -88,7 +86,6 @@ final class PrometheusClientTest {
                         URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/"), Map.of())));
         try {
             assertThat(client.query(ORDERS, ExternalQuery.promQl("up"), List.of())
-                            .join()
                             .reading()
                             .missing())
                     .startsWith("the result is too large");
@@ -134,7 +131,7 @@ final class PrometheusClientTest {
         client.configure(Map.of("prod", new PrometheusServer(url, Map.of())));
         ResponseBudget budget = new ResponseBudget(Duration.ofHours(1), () -> {});
         try {
-            assertThatThrownBy(client.select("prod", "up", 0, budget, Runnable::run)::join)
+            assertThatThrownBy(() -> client.select("prod", "up", 0, budget, Runnable::run))
                     .hasMessageEndingWith(words);
             assertThat(received.get()).hasToString("/api/v1/query?namespace=shop");
         } finally {

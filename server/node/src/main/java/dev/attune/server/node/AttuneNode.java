@@ -462,6 +462,7 @@ public final class AttuneNode implements AutoCloseable {
     private Autopilot createAutopilot(AutopilotProvider.Sources sources) {
         AutopilotProvider.Host host = new AutopilotProvider.Host(
                 core.threads().workers(),
+                Thread::startVirtualThread,
                 core.threads().timer(),
                 core::status,
                 new AutopilotChannel(transport),

@@ -130,7 +130,14 @@ final class VirtualLeader implements VotePeers, VoterCensus.Members, PeerChannel
         autopilot = AutopilotProvider.load()
                 .create(
                         new AutopilotProvider.Host(
-                                time.workers(), time.timer(), () -> LEADING, this, memory, clock, Steps.DEFAULT),
+                                time.workers(),
+                                time.workers(),
+                                time.timer(),
+                                () -> LEADING,
+                                this,
+                                memory,
+                                clock,
+                                Steps.DEFAULT),
                         new AutopilotProvider.Sources(keyspace, files, POLICIES, directory, instances));
         metrics = autopilot.metricSink();
         subscriptions = new SharedSubscriptions(keyspace, time.workers(), Secrets.none(), memory);

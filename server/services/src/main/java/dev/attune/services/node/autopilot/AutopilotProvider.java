@@ -30,12 +30,14 @@ public interface AutopilotProvider {
      * The node that runs the autopilot.
      *
      * @param workers runs computations that do not block
+     * @param tasks runs each task that waits on a virtual thread; the caller limits their number
      * @param timer runs short tasks that do not block
      * @param status returns the node's view of the log
      * @param steps the intervals in which metrics are aggregated
      */
     record Host(
             Executor workers,
+            Executor tasks,
             ScheduledExecutorService timer,
             Supplier<LogStatus> status,
             PeerChannel peers,

@@ -12,9 +12,7 @@ import java.util.function.Supplier;
 
 /** Refuses an evident accident in the request that this thread serves, unless its sender has accepted the warning's code. */
 public final class Accidents {
-    private static final ScopedValue<ProtocolWrite> PROTOCOL_WRITE = ScopedValue.newInstance();
-
-    private record ProtocolWrite(Principal caller, String command, Set<WarningCode> accepted) {}
+    record ProtocolWrite(Principal caller, String command, Set<WarningCode> accepted) {}
 
     private Accidents() {}
 
@@ -26,8 +24,7 @@ public final class Accidents {
      */
     public static <T> T runWithoutOption(
             Principal caller, String command, Set<WarningCode> accepted, Supplier<T> write) {
-        return ScopedValue.where(PROTOCOL_WRITE, new ProtocolWrite(caller, command, accepted))
-                .call(write::get);
+        return Call.run(call -> call.protocolWrite = new ProtocolWrite(caller, command, accepted), write);
     }
 
     /**
@@ -37,16 +34,17 @@ public final class Accidents {
      */
     public static void refuse(WarningCode code, String message) {
         if (findCaller().isEmpty() || isAccepted(code)) return;
-        String advice = PROTOCOL_WRITE.isBound()
-                ? " If that is intended, use the CLI: attune " + PROTOCOL_WRITE.get().command + " --accept-warning "
-                        + code.word()
+        ProtocolWrite write = Call.current().protocolWrite;
+        String advice = write != null
+                ? " If that is intended, use the CLI: attune " + write.command + " --accept-warning " + code.word()
                 : " If that is intended, add --accept-warning " + code.word();
         throw new AttuneException(ErrorCode.FAILED_PRECONDITION, message + advice);
     }
 
     public static boolean isAccepted(WarningCode code) {
-        if (PROTOCOL_WRITE.isBound()) return PROTOCOL_WRITE.get().accepted.contains(code);
-        return RequestIdentity.findRequest()
+        ProtocolWrite write = Call.current().protocolWrite;
+        if (write != null) return write.accepted.contains(code);
+        return Call.findRequest()
                 .flatMap(request -> request.header(CodedWarning.ACCEPT_HEADER))
                 .filter(codes -> Arrays.stream(codes.split(",", -1))
                         .anyMatch(each -> each.strip().equals(code.word())))
@@ -55,8 +53,7 @@ public final class Accidents {
 
     /** Returns the sender of the request, so that a refusal names only what the sender may see. */
     public static Optional<Principal> findCaller() {
-        return PROTOCOL_WRITE.isBound()
-                ? Optional.of(PROTOCOL_WRITE.get().caller)
-                : RequestIdentity.findRequest().map(Request::principal);
+        ProtocolWrite write = Call.current().protocolWrite;
+        return write != null ? Optional.of(write.caller) : Call.findRequest().map(Request::principal);
     }
 }

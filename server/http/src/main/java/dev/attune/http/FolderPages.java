@@ -1,7 +1,6 @@
 package dev.attune.http;
 
 import dev.attune.access.Permission;
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;

@@ -2,7 +2,6 @@ package dev.attune.http;
 
 import dev.attune.access.Principal;
 import dev.attune.http.memory.MemoryBudget;
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -241,8 +240,12 @@ public final class Request {
 
     /** Runs a blocking step of this request on a worker thread. */
     public <T> CompletableFuture<T> onWorker(Supplier<T> step) {
-        return CompletableFuture.supplyAsync(
-                () -> RequestIdentity.runAs(this, () -> warnings.collect(() -> memory.run(step))), workers);
+        return CompletableFuture.supplyAsync(() -> Call.run(this::setParts, () -> memory.run(step)), workers);
+    }
+
+    private void setParts(Call call) {
+        call.request = this;
+        call.warnings = warnings;
     }
 
     /** Returns the request id, if the caller has sent one and the route declares it. */
@@ -270,7 +273,7 @@ public final class Request {
         return !warnings.listWrites().isEmpty();
     }
 
-    /** See {@link RequestIdentity#find}. Without a request id, equal requests of one caller count as attempts of the same. */
+    /** See {@link Call#findIdentity}. Without a request id, equal requests of one caller count as attempts of the same. */
     String identify() {
         String attempt = header(RequestIdHeader.NAME)
                 .filter(id -> !id.isEmpty())

@@ -3,7 +3,6 @@ package dev.attune.http;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.http.memory.Reservation;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;

@@ -18,7 +18,6 @@ public final class RequestWarnings {
     static final int PER_CODE_MAX = 100;
     static final int MESSAGE_LENGTH_MAX = 1000;
     private static final String OMITTED = "More warnings of this kind are omitted.";
-    private static final ThreadLocal<RequestWarnings> CURRENT = new ThreadLocal<>();
 
     private final List<Entry> entries = new ArrayList<>();
 
@@ -44,7 +43,7 @@ public final class RequestWarnings {
 
     /** Notes the number of a write that the request has stored. No attempt can take that back. */
     public static void addWrite(long number) {
-        RequestWarnings current = CURRENT.get();
+        RequestWarnings current = Call.current().warnings;
         if (current != null) current.putWrite(number);
     }
 
@@ -57,7 +56,7 @@ public final class RequestWarnings {
     }
 
     private static void add(Entry entry) {
-        RequestWarnings current = CURRENT.get();
+        RequestWarnings current = Call.current().warnings;
         if (current != null && !entry.message.isEmpty()) current.put(entry);
     }
 
@@ -68,7 +67,7 @@ public final class RequestWarnings {
 
     /** Returns the position of the next warning or note, for {@link #discardSince}. */
     public static int mark() {
-        RequestWarnings current = CURRENT.get();
+        RequestWarnings current = Call.current().warnings;
         return current == null ? 0 : current.count();
     }
 
@@ -78,7 +77,7 @@ public final class RequestWarnings {
 
     /** Removes the warnings and notes of an attempt that is abandoned. */
     public static void discardSince(int mark) {
-        RequestWarnings current = CURRENT.get();
+        RequestWarnings current = Call.current().warnings;
         if (current != null) current.retainFirst(mark);
     }
 
@@ -88,7 +87,7 @@ public final class RequestWarnings {
 
     /** Removes and returns the warnings of this thread's request, for a response that has them in its body. The notes stay. */
     public static List<CodedWarning> drain() {
-        RequestWarnings current = CURRENT.get();
+        RequestWarnings current = Call.current().warnings;
         return current == null ? List.of() : current.removeWarnings();
     }
 
@@ -100,13 +99,7 @@ public final class RequestWarnings {
 
     /** Runs a step on this thread, and collects its warnings and notes here. */
     public <T> T collect(Supplier<T> step) {
-        RequestWarnings outer = CURRENT.get();
-        CURRENT.set(this);
-        try {
-            return step.get();
-        } finally {
-            CURRENT.set(outer);
-        }
+        return Call.run(call -> call.warnings = this, step);
     }
 
     /** Returns the warnings, grouped by code. */

@@ -1,6 +1,5 @@
 package dev.attune.http;
 
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.io.OutputStream;

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.attune.access.Permission;
 import dev.attune.http.RunningListener.Wire;
 import dev.attune.http.memory.MemoryBudget;
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.attune.facades.consul;
 
 import dev.attune.access.Principal;
 import dev.attune.facades.consul.LockChecker.LockState;
+import dev.attune.http.RequestMemory;
 import dev.attune.http.memory.MemoryBudget;
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The threads on which asynchronous code reads, parses and encodes large contents: raw keys, subscriptions and exported metrics. Such work
- * briefly takes many times the size of its input, so the heap decides how much of it runs at once. It never waits for a {@link
- * RequestMemory permit}, so a heavy request may wait for it. Like the heap, the threads are shared by the whole process.
+ * briefly takes many times the size of its input, so the heap decides how much of it runs at once. It never waits for a {@linkplain
+ * PermitQueue permit}, so a heavy request may wait for it. Like the heap, the threads are shared by the whole process.
  */
 public final class LargeWork {
     /** An input of more than this is large. */

@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
  *       files} for the cache of parsed files. Rollouts and application metrics have a pool each, so that traffic cannot displace them.
  *       Connections cannot be evicted, so they come first, and the other pools divide what is left.
  *   <li><b>Permits</b> restrict how many heavy requests run at once. The size of such a request is not known in advance, because a small
- *       file can expand when it is parsed. See {@link RequestMemory}.
+ *       file can expand when it is parsed. See {@code RequestMemory}.
  * </ol>
  *
  * <p>Within a pool, work that has come further has a higher ceiling. New request bodies are refused before the writes of accepted requests
@@ -144,19 +144,23 @@ public final class MemoryBudget {
         return responses.idleLimit() / READ_WEIGHT;
     }
 
-    MemoryPool lightRequests() {
+    /** Returns the pool of the requests that need no permit. */
+    public MemoryPool lightRequests() {
         return lightRequests;
     }
 
-    PermitQueue permits() {
+    /** Returns the permits of heavy requests. */
+    public PermitQueue permits() {
         return permits;
     }
 
-    PermitQueue backgroundPermit() {
+    /** Returns the one permit of the automatic steps of rollouts. */
+    public PermitQueue backgroundPermit() {
         return backgroundPermit;
     }
 
-    PermitQueue oversizePermit() {
+    /** Returns the one permit that the largest requests need as well. */
+    public PermitQueue oversizePermit() {
         return oversizePermit;
     }
 }

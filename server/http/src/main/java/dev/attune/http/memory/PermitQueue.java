@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * A semaphore whose waiters need no thread. Reads and writes wait in separate queues and take turns, so that a rollback does not wait
  * for a backlog of searches. Thread-safe.
  */
-final class PermitQueue {
+public final class PermitQueue {
     /** Shorter than the idle timeout of a connection, so that the client gets the refusal. */
     static final int WAIT_SECONDS = 60;
 
-    // Half of the request threads stay free for light requests.
+    // Half of the places of the workers stay free for light requests.
     private static final int BLOCKED_THREADS_MAX = 64;
 
     private final LongSupplier permits;
@@ -37,7 +37,7 @@ final class PermitQueue {
      * Returns a future that completes with true when the caller has a permit, or with false after the timeout. The caller may complete it
      * with false to stop waiting, and must pass it to {@link #release} exactly once.
      */
-    CompletableFuture<Boolean> acquire(boolean readOnly) {
+    public CompletableFuture<Boolean> acquire(boolean readOnly) {
         CompletableFuture<Boolean> permit = new CompletableFuture<>();
         synchronized (this) {
             (readOnly ? reads : writes).add(permit);
@@ -47,7 +47,7 @@ final class PermitQueue {
     }
 
     /** Blocks until a permit is granted or denied. If too many threads are blocked, it is denied at once, unless it is essential. */
-    boolean await(CompletableFuture<Boolean> permit, boolean essential) {
+    public boolean await(CompletableFuture<Boolean> permit, boolean essential) {
         if (blockedThreads.incrementAndGet() > BLOCKED_THREADS_MAX && !essential) permit.complete(false);
         boolean granted = permit.join();
         blockedThreads.decrementAndGet();
@@ -55,7 +55,7 @@ final class PermitQueue {
     }
 
     /** Returns a permit, or leaves the queue. */
-    void release(CompletableFuture<Boolean> permit) {
+    public void release(CompletableFuture<Boolean> permit) {
         permit.complete(false);
         synchronized (this) {
             if (permit.join()) taken--;
@@ -64,7 +64,7 @@ final class PermitQueue {
         grant();
     }
 
-    long size() {
+    public long size() {
         return permits.getAsLong();
     }
 

@@ -1,4 +1,4 @@
-/** The memory pools of a node and the admission of heavy requests. {@link dev.attune.http.memory.MemoryBudget} explains the design. */
+/** The memory pools of a node and the permits of heavy requests. {@link dev.attune.http.memory.MemoryBudget} explains the design. */
 @NullMarked
 package dev.attune.http.memory;
 

@@ -1,8 +1,8 @@
 package dev.attune.server.keyspace;
 
+import dev.attune.http.RequestMemory;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;

@@ -1,7 +1,7 @@
 package dev.attune.server.node;
 
+import dev.attune.http.RequestMemory;
 import dev.attune.http.RouteTable;
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.server.membership.LeaderTasks;

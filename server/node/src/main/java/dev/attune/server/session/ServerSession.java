@@ -2,11 +2,11 @@ package dev.attune.server.session;
 
 import dev.attune.access.Principal;
 import dev.attune.http.Accidents;
+import dev.attune.http.RequestMemory;
 import dev.attune.http.RequestWarnings;
 import dev.attune.http.WorkerPool;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;

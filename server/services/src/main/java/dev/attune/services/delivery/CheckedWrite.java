@@ -1,8 +1,9 @@
 package dev.attune.services.delivery;
 
 import dev.attune.config.audit.WriteResult;
+import dev.attune.http.CallerDeadline;
+import dev.attune.http.RequestMemory;
 import dev.attune.http.RequestWarnings;
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;
@@ -16,7 +17,6 @@ import dev.attune.rollout.rules.RolloutReasons;
 import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.rollout.write.WriteVerdict;
 import dev.attune.services.base.audit.Audit;
-import dev.attune.services.base.concurrent.CallerDeadline;
 import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.StoreView;

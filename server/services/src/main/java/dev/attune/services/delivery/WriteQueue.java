@@ -2,13 +2,13 @@ package dev.attune.services.delivery;
 
 import dev.attune.config.record.Records;
 import dev.attune.config.release.FilePlanner;
+import dev.attune.http.CallerDeadline;
 import dev.attune.model.Bytes;
 import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.SystemKeys;
-import dev.attune.services.base.concurrent.CallerDeadline;
 import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.concurrent.WaitingWrites;
 import dev.attune.services.base.keyspace.Keyspace;

@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 /** Measures the allocations of a node in the test's JVM. */
 final class NodeAllocations {
     private static final Pattern SERVING_THREADS =
-            Pattern.compile("attune-(call|request|work|watch)-|JRaft-|vert.x-eventloop");
+            Pattern.compile("attune-(work|watch)-|ForkJoinPool-\\d+-worker|JRaft-|vert.x-eventloop");
 
     private NodeAllocations() {}
 
-    /** Returns what the threads that serve a call allocate during it. The client and the background tasks have others. */
+    /** Returns what the threads that serve a call allocate during it. The client has others. Background tasks share the carriers of virtual threads, so take the least of several calls. */
     static long measure(Runnable call) {
         Map<Long, Long> before = readAllocations();
         call.run();

@@ -14,7 +14,7 @@ public final class InlineReads {
     /** The largest result that an inline read loads from the store. */
     public static final int BYTES_MAX = 16 << 10;
 
-    private static final ThreadLocal<Boolean> ACTIVE = ThreadLocal.withInitial(() -> false);
+    private static final ScopedValue<Boolean> ACTIVE = ScopedValue.newInstance();
 
     private InlineReads() {}
 
@@ -30,22 +30,20 @@ public final class InlineReads {
      */
     public static <T> CompletableFuture<T> run(Supplier<T> read, Function<Supplier<T>, CompletableFuture<T>> onWorker) {
         if (!Futures.mustNotBlock() || isActive()) return onWorker.apply(read);
-        ACTIVE.set(true);
         try {
-            return CompletableFuture.completedFuture(read.get());
+            return CompletableFuture.completedFuture(
+                    ScopedValue.where(ACTIVE, true).call(read::get));
         } catch (AbortedException e) {
             // The read is retried below.
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
-        } finally {
-            ACTIVE.set(false);
         }
         return onWorker.apply(read);
     }
 
     /** Returns whether the caller is part of an inline read. */
     public static boolean isActive() {
-        return ACTIVE.get();
+        return ACTIVE.isBound();
     }
 
     /** Aborts the caller's inline read, if there is one. Call it before waiting or before large work. */

@@ -1,7 +1,7 @@
 package dev.attune.services.base.keyspace;
 
+import dev.attune.http.RequestMemory;
 import dev.attune.http.RequestWarnings;
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.kv.Compare;

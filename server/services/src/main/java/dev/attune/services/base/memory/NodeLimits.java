@@ -1,7 +1,7 @@
 package dev.attune.services.base.memory;
 
 import dev.attune.config.format.ParseLimits;
-import dev.attune.http.memory.RequestMemory;
+import dev.attune.http.RequestMemory;
 
 /** The limits that a node passes to parsers. */
 public final class NodeLimits {

@@ -7,7 +7,7 @@ import dev.attune.config.change.SettingsEdit;
 import dev.attune.config.format.Document;
 import dev.attune.config.format.Format;
 import dev.attune.config.settings.FileSettings;
-import dev.attune.http.memory.RequestMemory;
+import dev.attune.http.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;

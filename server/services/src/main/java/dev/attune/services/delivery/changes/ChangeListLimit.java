@@ -1,7 +1,7 @@
 package dev.attune.services.delivery.changes;
 
 import dev.attune.config.change.Change;
-import dev.attune.http.memory.RequestMemory;
+import dev.attune.http.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.services.base.memory.NodeLimits;

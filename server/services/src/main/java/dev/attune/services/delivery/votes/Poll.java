@@ -3,6 +3,7 @@ package dev.attune.services.delivery.votes;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.record.Records;
+import dev.attune.http.CallerDeadline;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.rollout.RestartScope;
 import dev.attune.rollout.rules.FleetTally;
@@ -11,7 +12,6 @@ import dev.attune.rollout.write.ForecastGroup;
 import dev.attune.rollout.write.NodeTally;
 import dev.attune.rollout.write.WriteDecision;
 import dev.attune.rollout.write.WriteVerdict;
-import dev.attune.services.base.concurrent.CallerDeadline;
 import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.delivery.votes.RoundRequest.Step;
 import dev.attune.services.instances.subscribe.ProposedWrite;
@@ -30,6 +30,7 @@ import java.util.function.LongFunction;
 /** Feeds the tallies of all nodes to the {@link WriteDecision} of one write. It keeps one request open to each node. Not thread-safe; blocks. */
 public final class Poll implements AutoCloseable {
     private static final long TICK_MILLIS = 100;
+    private static final SharedTick TICK = new SharedTick(TICK_MILLIS);
     private static final long REMAINING_MILLIS = 1_000;
 
     private final UUID round = UUID.randomUUID();
@@ -135,8 +136,7 @@ public final class Poll implements AutoCloseable {
 
     private void receiveTallies() {
         for (String node : decision.listNodes()) calls.computeIfAbsent(node, this::call);
-        Futures.await(CompletableFuture.anyOf(calls.values().toArray(CompletableFuture[]::new))
-                .completeOnTimeout(NodeTally.UNKNOWN, TICK_MILLIS, TimeUnit.MILLISECONDS));
+        Futures.await(TICK.limit(CompletableFuture.anyOf(calls.values().toArray(CompletableFuture[]::new))));
         calls.entrySet().removeIf(call -> {
             NodeTally news = call.getValue().getNow(null);
             if (news != null) decision.tallied(call.getKey(), news);

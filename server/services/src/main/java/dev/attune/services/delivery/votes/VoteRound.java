@@ -12,12 +12,11 @@ import dev.attune.services.instances.subscribe.OwedDirective;
 import dev.attune.services.instances.subscribe.ProposedWrite;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Sends the directives of one write to the instances of this node, and feeds their responses to a {@link NodeVotes}. Thread-safe; never blocks. */
 final class VoteRound {
-    private static final long NEWS_MILLIS = 250;
+    private static final SharedTick NEWS_TICK = new SharedTick(250);
 
     private final InstanceScope scope;
     private final Directive vote;
@@ -89,8 +88,7 @@ final class VoteRound {
         seenVersion = version;
         if (votes.hasNews(version)) return CompletableFuture.completedFuture(toTally(reconnecting));
         news = new CompletableFuture<>();
-        return news.completeOnTimeout(false, NEWS_MILLIS, TimeUnit.MILLISECONDS)
-                .thenApply(settled -> toTally(reconnecting));
+        return NEWS_TICK.limit(news).thenApply(settled -> toTally(reconnecting));
     }
 
     /** @param abort whether to notify the voters that the write will not come */

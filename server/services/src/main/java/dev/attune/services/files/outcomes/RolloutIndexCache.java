@@ -2,9 +2,9 @@ package dev.attune.services.files.outcomes;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.attune.config.release.Reversal;
+import dev.attune.http.RequestMemory;
 import dev.attune.http.memory.Caches;
 import dev.attune.http.memory.MemoryBudget;
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;

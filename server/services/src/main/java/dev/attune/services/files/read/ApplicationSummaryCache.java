@@ -2,8 +2,8 @@ package dev.attune.services.files.read;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.attune.config.release.FileKeys;
+import dev.attune.http.RequestMemory;
 import dev.attune.http.memory.Caches;
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.Operation;
 import dev.attune.services.base.keyspace.KeyspaceClient;

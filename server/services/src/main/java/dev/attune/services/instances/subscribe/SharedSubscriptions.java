@@ -6,9 +6,9 @@ import dev.attune.access.Verb;
 import dev.attune.config.release.FileKeys;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.resolve.EffectiveKeys;
+import dev.attune.http.RequestMemory;
 import dev.attune.http.memory.LargeWork;
 import dev.attune.http.memory.MemoryBudget;
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.http.memory.Reservation;
 import dev.attune.model.config.ConfigUpdate;
 import dev.attune.model.config.Coordinate;
@@ -410,7 +410,8 @@ public final class SharedSubscriptions implements SubscriptionService {
         }
 
         /** Decrements the reference count. At zero, stops the follower and returns null. */
-        @Nullable Shared released() {
+        @Nullable
+        Shared released() {
             if (--holders > 0) return this;
             follower.stop();
             held.close();

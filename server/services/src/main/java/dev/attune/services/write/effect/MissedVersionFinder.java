@@ -6,7 +6,7 @@ import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.release.GrayRule;
 import dev.attune.config.release.Lookup;
 import dev.attune.config.release.Pointer;
-import dev.attune.http.memory.RequestMemory;
+import dev.attune.http.RequestMemory;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Audience;
 import dev.attune.model.config.Coordinate;

@@ -7,7 +7,7 @@ import dev.attune.config.release.Exemption;
 import dev.attune.config.release.FilePlanner;
 import dev.attune.config.release.GrayRule;
 import dev.attune.config.release.ReleaseMetadata;
-import dev.attune.http.memory.RequestMemory;
+import dev.attune.http.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;

@@ -13,7 +13,7 @@ import dev.attune.config.release.ReleaseMetadata;
 import dev.attune.config.release.RolloutLock;
 import dev.attune.config.release.StoredRelease;
 import dev.attune.config.release.TxnAttachments;
-import dev.attune.http.memory.RequestMemory;
+import dev.attune.http.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
 import dev.attune.model.ErrorCode;

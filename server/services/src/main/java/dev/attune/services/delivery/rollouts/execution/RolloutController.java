@@ -2,9 +2,9 @@ package dev.attune.services.delivery.rollouts.execution;
 
 import dev.attune.config.instance.FleetView;
 import dev.attune.http.Problems;
+import dev.attune.http.RequestMemory;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.rollout.coordinate.Coordinator;
@@ -101,7 +101,8 @@ final class RolloutController {
         // The revision that the watch must reach before the next step.
         long awaited;
 
-        @Nullable SortedSet<InstanceRef> affected;
+        @Nullable
+        SortedSet<InstanceRef> affected;
 
         boolean seekingNewcomers;
         // Whether newcomers are to be sought, and the step at which that last happened.

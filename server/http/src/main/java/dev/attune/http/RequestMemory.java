@@ -1,5 +1,8 @@
-package dev.attune.http.memory;
+package dev.attune.http;
 
+import dev.attune.http.memory.MemoryBudget;
+import dev.attune.http.memory.PermitQueue;
+import dev.attune.http.memory.Reservation;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * go on with a skipped check.
  */
 public final class RequestMemory {
-    // The number of request threads limits the total of these.
+    // The number of working requests limits the total of these.
     private static final long UNCOUNTED_BYTES = 128 << 10;
     // A light request gets at most this fraction of the memory for all of them.
     private static final int LIGHT_DIVISOR = 4;
@@ -73,10 +76,10 @@ public final class RequestMemory {
         });
     }
 
-    /** Runs a blocking step of the request on the calling {@link RequestThread}, and then releases the request's memory. */
+    /** Runs a blocking step of the request on the calling thread, and then releases the request's memory. */
     public <T> T run(Supplier<T> step) {
         try {
-            T result = runAs(this, step);
+            T result = Call.run(call -> call.memory = this, step);
             requireNotRefused();
             return result;
         } catch (RuntimeException e) {
@@ -90,7 +93,7 @@ public final class RequestMemory {
 
     /** Runs work that other requests may wait for, such as filling a shared cache. It is not counted, so it never waits for a permit. */
     public static <T> T runShared(Supplier<T> work) {
-        return runAs(null, work);
+        return current() == null ? work.get() : Call.run(call -> call.memory = null, work);
     }
 
     /**
@@ -204,17 +207,6 @@ public final class RequestMemory {
     }
 
     private static @Nullable RequestMemory current() {
-        return Thread.currentThread() instanceof RequestThread thread ? thread.request : null;
-    }
-
-    private static <T> T runAs(@Nullable RequestMemory request, Supplier<T> work) {
-        if (!(Thread.currentThread() instanceof RequestThread thread)) return work.get();
-        RequestMemory outer = thread.request;
-        thread.request = request;
-        try {
-            return work.get();
-        } finally {
-            thread.request = outer;
-        }
+        return Call.current().memory;
     }
 }

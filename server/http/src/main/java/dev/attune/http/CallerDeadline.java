@@ -1,16 +1,14 @@
-package dev.attune.services.base.concurrent;
+package dev.attune.http;
 
-import dev.attune.http.memory.RequestMemory;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** The time by which the caller of a write needs its response, for protocols whose clients give up sooner than Attune's. It belongs to the calling thread. */
+/** The time by which the caller of a write needs its response, for protocols whose clients give up sooner than Attune's. It is a part of the {@link Call}. */
 public final class CallerDeadline {
     // For the last transaction, and the way to the client.
     private static final long MARGIN_MILLIS = 800;
-    private static final ThreadLocal<CallerDeadline> CURRENT = new ThreadLocal<>();
 
     private final long endNanos;
     private final boolean disconnects;
@@ -32,29 +30,27 @@ public final class CallerDeadline {
 
     /** Runs a write with this deadline. */
     public void run(Runnable write) {
-        CURRENT.set(this);
-        try {
+        Call.run(call -> call.deadline = this, () -> {
             write.run();
-        } finally {
-            CURRENT.remove();
-        }
+            return true;
+        });
     }
 
     /** Returns whether the caller of this thread has such a deadline. */
     public static boolean isSet() {
-        return CURRENT.get() != null;
+        return Call.current().deadline != null;
     }
 
     /** Returns how much of a wait fits before the deadline. */
     public static long limit(long millis) {
-        CallerDeadline deadline = CURRENT.get();
+        CallerDeadline deadline = Call.current().deadline;
         return Math.max(0, deadline == null ? millis : Math.min(millis, deadline.measureLeftMillis()));
     }
 
     /** Fails if the caller has gone, or would be gone before it gets the response. Call it before a commit that has waited. */
     public static void requireWaiting() {
         RequestMemory.requireConnected();
-        CallerDeadline deadline = CURRENT.get();
+        CallerDeadline deadline = Call.current().deadline;
         if (deadline != null && !deadline.disconnects && deadline.measureLeftMillis() < 0)
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,

@@ -53,7 +53,8 @@ public record PolledGuardProbe(ExternalQueryPoller poller, InstanceDirectory dir
     private SortedMap<String, Set<String>> listInstances(String environment) {
         SortedMap<String, Set<String>> ids = new TreeMap<>();
         var selection = InstanceDirectory.Selection.of(environment, "");
-        for (var part : Futures.await(directory.query(selection, new InstanceQuery.Ids(), ReadLevel.STALE))
+        for (var part : directory
+                .runQuery(selection, new InstanceQuery.Ids(), ReadLevel.STALE)
                 .value())
             for (Map<String, List<String>> each :
                     List.of(part.result().voting(), part.result().silent()))

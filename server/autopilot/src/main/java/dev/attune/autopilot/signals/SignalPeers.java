@@ -37,14 +37,7 @@ final class SignalPeers {
     }
 
     void serve(Answers answers) {
-        channel.serve(message -> {
-            try {
-                return answer(answers, message);
-            } catch (RuntimeException e) {
-                // The request boundary: a refused or malformed call fails alone.
-                return CompletableFuture.failedFuture(e);
-            }
-        });
+        channel.serve(message -> answer(answers, message));
     }
 
     private static CompletableFuture<byte[]> answer(Answers answers, byte[] message) {

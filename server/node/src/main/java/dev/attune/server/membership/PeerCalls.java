@@ -71,14 +71,7 @@ public final class PeerCalls {
 
     /** @param readers run the health call, which waits while a transaction is applied */
     public void serve(PeerCallHandler answers, Executor readers) {
-        transport.serve(SERVICE, (from, message) -> {
-            try {
-                return answer(answers, new Decoder(message), readers);
-            } catch (RuntimeException e) {
-                // The request boundary: a refused or malformed call fails alone.
-                return CompletableFuture.failedFuture(e);
-            }
-        });
+        transport.serve(SERVICE, (from, message) -> answer(answers, new Decoder(message), readers));
     }
 
     /** Serves only the health call, for a witness. */
@@ -104,16 +97,14 @@ public final class PeerCalls {
     }
 
     CompletableFuture<Void> change(MemberId to, MembershipChange change) {
-        int kind = change instanceof MembershipChange.AddLearner
-                ? 1
-                : change instanceof MembershipChange.Promote ? 2 : change instanceof MembershipChange.Remove ? 3 : 4;
-        return call(
-                        to,
-                        new Encoder()
-                                .byteValue(CHANGE)
-                                .byteValue(kind)
-                                .text(change.member().value()))
-                .thenApply(done -> null);
+        int kind = switch (change) {
+            case MembershipChange.AddLearner _ -> 1;
+            case MembershipChange.Promote _ -> 2;
+            case MembershipChange.Remove _ -> 3;
+            case MembershipChange.AddWitness _ -> 4;
+        };
+        Encoder request = new Encoder().byteValue(CHANGE).byteValue(kind);
+        return call(to, request.text(change.member().value())).thenApply(done -> null);
     }
 
     CompletableFuture<Void> transfer(MemberId leader, MemberId to) {
@@ -143,28 +134,19 @@ public final class PeerCalls {
 
     private static CompletableFuture<byte[]> answer(PeerCallHandler answers, Decoder in, Executor readers) {
         int kind = in.byteValue();
-        switch (kind) {
-            case WRITE:
-                return answers.propose(in.rest());
-            case KEEP_ALIVE:
-                return answers.keepAlive(in.fixed64()).thenApply(PeerCalls::number);
-            case REMAINING:
-                return answers.remaining(in.fixed64()).thenApply(PeerCalls::number);
-            case CHANGE:
-                return answers.change(readChange(in)).thenApply(done -> new byte[0]);
-            case TRANSFER:
-                return answers.transfer(new MemberId(in.text())).thenApply(done -> new byte[0]);
-            case MARKS:
-                return CompletableFuture.completedFuture(write(answers.marks()));
-            case MEMBERS:
-                return CompletableFuture.completedFuture(writeMembers(answers.members()));
-            case STANDING:
-                return CompletableFuture.completedFuture(writePeerView(answers.viewOf(new MemberId(in.text()))));
-            case HEALTH:
-                return CompletableFuture.supplyAsync(() -> HealthCodec.encode(answers.health()), readers);
-            default:
+        return switch (kind) {
+            case WRITE -> answers.propose(in.rest());
+            case KEEP_ALIVE -> answers.keepAlive(in.fixed64()).thenApply(PeerCalls::number);
+            case REMAINING -> answers.remaining(in.fixed64()).thenApply(PeerCalls::number);
+            case CHANGE -> answers.change(readChange(in)).thenApply(done -> new byte[0]);
+            case TRANSFER -> answers.transfer(new MemberId(in.text())).thenApply(done -> new byte[0]);
+            case MARKS -> CompletableFuture.completedFuture(write(answers.marks()));
+            case MEMBERS -> CompletableFuture.completedFuture(writeMembers(answers.members()));
+            case STANDING -> CompletableFuture.completedFuture(writePeerView(answers.viewOf(new MemberId(in.text()))));
+            case HEALTH -> CompletableFuture.supplyAsync(() -> HealthCodec.encode(answers.health()), readers);
+            default ->
                 throw new AttuneException(ErrorCode.INVALID_ARGUMENT, "call kind: " + kind + " (expected: 1..9)");
-        }
+        };
     }
 
     private static MembershipChange readChange(Decoder in) {

@@ -2,6 +2,7 @@ package dev.attune.server.node;
 
 import dev.attune.api.health.Finding;
 import dev.attune.server.datadir.FailureMessages;
+import dev.attune.server.membership.LeaderTasks;
 import dev.attune.server.options.NodeOptions;
 import dev.attune.server.state.NodeThreads;
 import dev.attune.services.base.problems.OpenProblem;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,9 +79,7 @@ final class CertificateReloader {
 
     /** Starts checking the files periodically. */
     void start(NodeThreads threads) {
-        if (all.isEmpty()) return;
-        Runnable aside = () -> threads.workers().execute(this::poll);
-        threads.timer().scheduleWithFixedDelay(aside, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
+        if (!all.isEmpty()) LeaderTasks.onEveryNode(threads).every(POLL_SECONDS, "certificate-reload", this::poll);
     }
 
     /** Checks the files now. Blocks while it reads and activates them. */

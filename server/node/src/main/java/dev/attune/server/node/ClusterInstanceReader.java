@@ -25,7 +25,7 @@ record ClusterInstanceReader(
         implements InstanceReader {
     @Override
     public FleetView<List<InstanceRecord>> list(String environment, String application, ReadLevel level) {
-        return Futures.await(directory.list(environment, application, level));
+        return directory.listRecords(environment, application, level);
     }
 
     @Override
@@ -49,7 +49,7 @@ record ClusterInstanceReader(
     public long countRefreshing(List<Coordinate> files) {
         var readers = InstanceDirectory.Selection.of(files.getFirst().environment(), "")
                 .onlyAffectedBy(files);
-        return Futures.await(directory.query(readers, new InstanceQuery.Ids(), ReadLevel.STALE)).value().stream()
+        return directory.runQuery(readers, new InstanceQuery.Ids(), ReadLevel.STALE).value().stream()
                 .flatMap(part -> part.result().silent().entrySet().stream())
                 .flatMap(each -> each.getValue().stream()
                         .filter(ReadingApplication::needsRefresh)

@@ -7,6 +7,7 @@ import dev.attune.http.HttpOptions;
 import dev.attune.http.RouteTable;
 import dev.attune.http.metrics.RequestMetrics;
 import dev.attune.server.datadir.FailureMessages;
+import dev.attune.server.membership.LeaderTasks;
 import dev.attune.server.state.NodeThreads;
 import dev.attune.services.node.facade.Services;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** The listeners for clients of other config servers. */
@@ -74,8 +74,7 @@ final class FacadeListeners {
     }
 
     private void follow(AnonymousToken token) {
-        Runnable aside = () -> threads.workers().execute(token::readAgain);
-        threads.timer().scheduleWithFixedDelay(aside, TOKEN_SECONDS, TOKEN_SECONDS, TimeUnit.SECONDS);
+        LeaderTasks.onEveryNode(threads).every(TOKEN_SECONDS, "anonymous-token", token::readAgain);
     }
 
     private int open(String name, HttpListener listener, HttpOptions options) throws IOException {

@@ -12,7 +12,6 @@ import dev.attune.rollout.write.VoterRoster;
 import dev.attune.server.membership.AddressTable;
 import dev.attune.server.membership.LeaderTasks;
 import dev.attune.server.membership.RosterCache;
-import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.delivery.crashes.CrashDetector;
 import dev.attune.services.delivery.crashes.LostConnections;
@@ -35,8 +34,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,12 +71,8 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
         this.transport = transport;
         this.addresses = addresses;
         directory = new InstanceDirectory(
-                local,
-                this,
-                core.keyspace(),
-                core.threads().workers(),
-                core.host().memory());
-        rosters = new RosterCache(core.host(), (scope, others) -> Futures.await(directory.readRoster(scope, others)));
+                local, this, core.keyspace(), core.threads().workers(), Thread::startVirtualThread);
+        rosters = new RosterCache(core.host(), directory::readRoster);
         voters = new LocalVoters(core.host().memory().rollouts());
         announcer = new InstanceAnnouncer(
                 local,
@@ -93,21 +90,22 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
         startCensus();
         lost = new LostConnections(clock);
         departures = new RecentDepartures(lost, (node, request) -> call(node, DEPARTURE_SERVICE, request));
-        transport.serve(
-                DEPARTURE_SERVICE,
-                (from, message) -> CompletableFuture.supplyAsync(
-                        () -> departures.respond(Bytes.wrap(message)).unsafeArray(),
-                        core.threads().workers()));
+        serve(DEPARTURE_SERVICE, departures::respond, core.threads().workers());
         core.setInstanceCounter(local::connected);
-        transport.serve(
-                SERVICE,
-                (from, message) -> directory.respond(Bytes.wrap(message)).thenApply(Bytes::unsafeArray));
+        serve(SERVICE, directory::respond, Thread::startVirtualThread);
 
         transport.serve(
                 VOTE_SERVICE,
                 (from, message) -> voters.respond(Bytes.wrap(message)).thenApply(Bytes::unsafeArray));
         core.threads().timer().scheduleWithFixedDelay(voters::expire, 5, 5, TimeUnit.SECONDS);
         new LeaderTasks(core.threads(), () -> !stopped).repeat(TICK_MILLIS, "instance-announcements", announcer::tick);
+    }
+
+    private void serve(int service, UnaryOperator<Bytes> handler, Executor executor) {
+        transport.serve(
+                service,
+                (_, message) -> CompletableFuture.supplyAsync(
+                        () -> handler.apply(Bytes.wrap(message)).unsafeArray(), executor));
     }
 
     private void startCensus() {
@@ -125,11 +123,7 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
 
     /** Starts to watch for crashes among the subscriptions that register with the result. */
     Voters detectCrashes(Voters next, BooleanSupplier handshakesFailing, Clock clock) {
-        transport.serve(
-                LOSS_SERVICE,
-                (from, message) -> CompletableFuture.supplyAsync(
-                        () -> lost.respond(Bytes.wrap(message)).unsafeArray(),
-                        core.threads().workers()));
+        serve(LOSS_SERVICE, lost::respond, core.threads().workers());
         CrashDetector detector = new CrashDetector(
                 new KeyspaceClient(core.keyspace()),
                 directory,
@@ -159,8 +153,8 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
     }
 
     @Override
-    public CompletableFuture<Set<InstanceRef>> listDeparted(String environment) {
-        return departures.list(environment, List.copyOf(listOthers().keySet()));
+    public Set<InstanceRef> listDeparted(String environment) {
+        return departures.list(environment, listOthers().keySet());
     }
 
     @Override

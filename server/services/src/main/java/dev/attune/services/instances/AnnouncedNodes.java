@@ -7,31 +7,24 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.model.kv.OperationResult;
 import dev.attune.rollout.write.VoterRoster;
-import dev.attune.services.base.keyspace.Keyspace;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 
 /** The replicated knowledge about the instances of a scope, at one revision. */
 record AnnouncedNodes(Set<String> leaseHolders, List<KeyValue> summaries) {
-    static CompletableFuture<AnnouncedNodes> read(Keyspace keyspace, InstanceScope scope, ReadLevel level) {
+    static AnnouncedNodes read(KeyspaceClient store, InstanceScope scope, ReadLevel level) {
         List<Operation> ranges =
                 List.of(Operation.Range.of(InstanceSummary.NODES), Operation.Range.of(InstanceSummary.range(scope)));
-        return keyspace.read(new Operation.Txn(List.of(), ranges, List.of()), level)
-                .thenApply(result -> {
-                    List<List<KeyValue>> found = new ArrayList<>();
-                    for (OperationResult each : ((OperationResult.Txn) KeyspaceClient.present(result)).results())
-                        found.add(((OperationResult.Range) each).keyValues());
-                    Set<String> holders = new HashSet<>();
-                    for (KeyValue each : found.get(0)) holders.add(InstanceSummary.parseNode(each.key()));
-                    return new AnnouncedNodes(holders, found.get(1));
-                });
+        List<OperationResult> found = store.readTogether(ranges, level).results();
+        Set<String> holders = new HashSet<>();
+        for (KeyValue each : ((OperationResult.Range) found.get(0)).keyValues())
+            holders.add(InstanceSummary.parseNode(each.key()));
+        return new AnnouncedNodes(holders, ((OperationResult.Range) found.get(1)).keyValues());
     }
 
     /**

@@ -1,13 +1,11 @@
 package dev.attune.services.instances;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.instance.InstanceSummary;
 import dev.attune.config.record.Records;
-import dev.attune.http.Problems;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.http.memory.Reservation;
@@ -18,7 +16,10 @@ import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.Encoder;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.write.VoterRoster;
+import dev.attune.services.base.concurrent.BlockingCalls;
+import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.Keyspace;
+import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.services.instances.subscribe.ImpactAnalyzer;
 import java.time.Clock;
@@ -31,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs an {@link InstanceQuery} on every node that serves instances. A node evaluates the query in slices, which limits the size of a message and
- * the time on a worker thread. Thread-safe; never blocks.
+ * the time on a worker thread. Thread-safe; the methods that return no future block.
  *
  * <p>A status stays in its node's memory. If it were replicated, one release to 100,000 instances would cause as many writes on every
  * node. A leader that held them all would have to collect them again after each failover.
@@ -52,9 +52,10 @@ public final class InstanceDirectory {
 
     private final Instances local;
     private final InstancePeers peers;
-    private final Keyspace keyspace;
+    private final KeyspaceClient store;
     private final ImpactAnalyzer impact;
     private final Executor workers;
+    private final Executor tasks;
 
     /** The result for some instances of a node. */
     public record Part<R>(String node, R result) {}
@@ -93,23 +94,21 @@ public final class InstanceDirectory {
 
     private record NodeResult<R>(InstanceSummary summary, List<Part<R>> parts) {}
 
+    /** @param tasks runs each task that waits on a virtual thread */
     public InstanceDirectory(
-            Instances local, InstancePeers peers, Keyspace keyspace, Executor workers, MemoryBudget memory) {
+            Instances local, InstancePeers peers, Keyspace keyspace, Executor workers, Executor tasks) {
         this.local = local;
         this.peers = peers;
-        this.keyspace = keyspace;
-        this.impact = new ImpactAnalyzer(keyspace, memory.files(), workers);
+        this.store = new KeyspaceClient(keyspace);
+        this.impact = new ImpactAnalyzer(keyspace, local.memory().files(), workers);
         this.workers = workers;
+        this.tasks = tasks;
     }
 
     /** Returns the directory of a single node that evaluates queries on the calling thread. */
     public static InstanceDirectory ofSingleNode(Keyspace keyspace, Clock clock) {
-        return new InstanceDirectory(
-                new Instances("n1", clock, MemoryBudget.ofHeap()),
-                InstancePeers.NONE,
-                keyspace,
-                Runnable::run,
-                MemoryBudget.ofHeap());
+        Instances local = new Instances("n1", clock, MemoryBudget.ofHeap());
+        return new InstanceDirectory(local, InstancePeers.NONE, keyspace, Runnable::run, Runnable::run);
     }
 
     /** Returns the instances of this node. */
@@ -118,122 +117,114 @@ public final class InstanceDirectory {
     }
 
     /** Returns the announced voters of a scope, as far as this node has applied the log. */
-    public CompletableFuture<VoterRoster> readRoster(InstanceScope scope, Map<String, Boolean> others) {
-        return AnnouncedNodes.read(keyspace, scope, ReadLevel.STALE)
-                .thenApply(announced -> announced.toRoster(local.node(), others));
+    public VoterRoster readRoster(InstanceScope scope, Map<String, Boolean> others) {
+        return AnnouncedNodes.read(store, scope, ReadLevel.STALE).toRoster(local.node(), others);
     }
 
     /** See {@link InstancePeers#listDeparted}. */
-    public CompletableFuture<Set<InstanceRef>> listDeparted(String environment) {
+    public Set<InstanceRef> listDeparted(String environment) {
         return peers.listDeparted(environment);
     }
 
-    /** Returns the instances of an application on all nodes. */
+    /** Starts {@link #listRecords} in the background. */
     public CompletableFuture<FleetView<List<InstanceRecord>>> list(
             String environment, String application, ReadLevel level) {
-        return list(Selection.of(environment, application), level);
+        return CompletableFuture.supplyAsync(() -> listRecords(environment, application, level), tasks);
     }
 
-    CompletableFuture<FleetView<List<InstanceRecord>>> list(Selection selection, ReadLevel level) {
-        var memory = new ResultMemory<>(new InstanceQuery.Statuses(), UnaryOperator.identity());
+    /** Returns the instances of an application on all nodes. */
+    public FleetView<List<InstanceRecord>> listRecords(String environment, String application, ReadLevel level) {
+        return listRecords(Selection.of(environment, application), level);
+    }
 
-        return queryNodes(selection, level, memory)
-                .whenComplete((done, failure) -> memory.held.close())
-                .thenApply(view -> view.map(parts -> parts.stream()
+    FleetView<List<InstanceRecord>> listRecords(Selection selection, ReadLevel level) {
+        return runQuery(selection, new InstanceQuery.Statuses(), level)
+                .map(parts -> parts.stream()
                         .flatMap(part -> Arrays.stream(part.result))
                         .sorted(InstancePage.INSTANCE_ORDER)
-                        .toList()));
+                        .toList());
     }
 
     /** Runs a query. The level applies to the list of nodes; each node responds with its current state. */
+    public <R> FleetView<List<Part<R>>> runQuery(Selection selection, InstanceQuery<R> query, ReadLevel level) {
+        return queryNodes(selection, level, new ResultMemory<>(query, UnaryOperator.identity()));
+    }
+
+    /** Starts {@link #runQuery} in the background. */
     public <R> CompletableFuture<FleetView<List<Part<R>>>> query(
             Selection selection, InstanceQuery<R> query, ReadLevel level) {
         return query(selection, query, level, UnaryOperator.identity());
     }
 
-    /** Runs a query, and retains only what {@code compact} returns for each slice. Worker threads call it concurrently. */
+    /** Starts a query, and retains only what {@code compact} returns for each slice. Worker threads call it concurrently. */
     public <R> CompletableFuture<FleetView<List<Part<R>>>> query(
             Selection selection, InstanceQuery<R> query, ReadLevel level, UnaryOperator<R> compact) {
-        ResultMemory<R> memory = new ResultMemory<>(query, compact);
-        return queryNodes(selection, level, memory).whenComplete((done, failure) -> memory.held.close());
+        return CompletableFuture.supplyAsync(
+                () -> queryNodes(selection, level, new ResultMemory<>(query, compact)), tasks);
     }
 
-    private <R> CompletableFuture<FleetView<List<Part<R>>>> queryNodes(
-            Selection selection, ReadLevel level, ResultMemory<R> memory) {
-        InstanceQuery<R> query = memory.query;
-        CompletableFuture<FleetView<List<Part<R>>>> view = AnnouncedNodes.read(keyspace, selection.scope, level)
-                .thenComposeAsync(
-                        announced -> {
-                            Map<String, Boolean> others = peers.listOthers();
-                            Map<String, CompletableFuture<Optional<NodeResult<R>>>> calls = new TreeMap<>();
-                            for (String node : others.keySet())
-                                if (announced.holdsLease(node))
-                                    calls.put(
-                                            node,
-                                            queryNode(node, selection, query, memory)
-                                                    .exceptionally(failure -> {
-                                                        if (memory.refused)
-                                                            throw new CompletionException(Problems.unwrap(failure));
-                                                        LOG.debug("event=instances-not-read node={}", node, failure);
-                                                        return Optional.empty();
-                                                    }));
-                            calls.put(local.node(), queryNode(local.node(), selection, query, memory));
-                            return CompletableFuture.allOf(calls.values().toArray(CompletableFuture[]::new))
-                                    .thenApply(done -> {
-                                        List<Part<R>> parts = new ArrayList<>();
-                                        Map<String, InstanceSummary> responses = new HashMap<>();
-                                        calls.forEach(
-                                                (node, call) -> call.join().ifPresent(result -> {
-                                                    parts.addAll(result.parts);
-                                                    responses.put(node, result.summary);
-                                                }));
-                                        return announced.toView(parts, responses, others);
-                                    });
-                        },
-                        workers);
-        return view;
+    private <R> FleetView<List<Part<R>>> queryNodes(Selection selection, ReadLevel level, ResultMemory<R> memory) {
+        AnnouncedNodes announced = AnnouncedNodes.read(store, selection.scope, level);
+        Map<String, Boolean> others = peers.listOthers();
+        Map<String, CompletableFuture<NodeResult<R>>> calls = new TreeMap<>();
+        for (String node : others.keySet())
+            if (announced.holdsLease(node))
+                calls.put(node, CompletableFuture.supplyAsync(() -> queryNode(node, selection, memory), tasks));
+        calls.put(
+                local.node(),
+                CompletableFuture.supplyAsync(() -> queryNode(local.node(), selection, memory), Runnable::run));
+        Map<String, NodeResult<R>> results;
+        try (memory.held) {
+            results = BlockingCalls.gather(calls.keySet(), calls::get);
+        }
+        List<Part<R>> parts = new ArrayList<>();
+        Map<String, InstanceSummary> responses = new HashMap<>();
+        calls.forEach((node, call) -> {
+            if (!results.containsKey(node) && !memory.refused && !node.equals(local.node())) {
+                LOG.debug("event=instances-not-read node={}", node, call.exceptionNow());
+                return;
+            }
+            NodeResult<R> result = Futures.await(call);
+            parts.addAll(result.parts);
+            responses.put(node, result.summary);
+        });
+        return announced.toView(parts, responses, others);
     }
 
-    private <R> CompletableFuture<Optional<NodeResult<R>>> queryNode(
-            String node, Selection selection, InstanceQuery<R> query, ResultMemory<R> memory) {
-        SliceRequest first =
-                new SliceRequest(selection, query, Instances.Cursor.startOf(selection.scope), SLICE_INSTANCES);
-        return querySlices(node, first, query, new ArrayList<>(), memory).thenApply(Optional::of);
-    }
-
-    private <R> CompletableFuture<NodeResult<R>> querySlices(
-            String node, SliceRequest request, InstanceQuery<R> query, List<Part<R>> parts, ResultMemory<R> memory) {
-        CompletableFuture<SliceResult<R>> call = node.equals(local.node())
-                ? evaluateSlice(request, query, request.limit, memory)
-                : peers.call(node, Records.write(request)).thenCompose(response -> receive(response, query, memory));
-        return call.thenCompose(slice -> {
+    private <R> NodeResult<R> queryNode(String node, Selection selection, ResultMemory<R> memory) {
+        List<Part<R>> parts = new ArrayList<>();
+        var request =
+                new SliceRequest(selection, memory.query, Instances.Cursor.startOf(selection.scope), SLICE_INSTANCES);
+        while (true) {
+            SliceResult<R> slice = node.equals(local.node())
+                    ? evaluateSlice(request, request.limit, memory)
+                    : fetchSlice(node, request, memory);
             parts.add(new Part<>(node, slice.result));
             Instances.Cursor next = slice.header.next;
-            if (next == null) return completedFuture(new NodeResult<>(slice.header.summary, parts));
-            return querySlices(
-                    node, new SliceRequest(request.selection, query, next, slice.header.limit), query, parts, memory);
-        });
+            if (next == null) return new NodeResult<>(slice.header.summary, parts);
+            request = new SliceRequest(selection, memory.query, next, slice.header.limit);
+        }
     }
 
-    /** Responds to the request of another node. */
-    public CompletableFuture<Bytes> respond(Bytes message) {
-        return CompletableFuture.supplyAsync(() -> Records.read(message, SliceRequest.class), workers)
-                .thenCompose(request -> respond(request, request.query, request.limit));
+    /** Responds to the request of another node. Tries smaller slices until the result fits in the memory budget and in a message. */
+    public Bytes respond(Bytes message) {
+        SliceRequest request = Records.read(message, SliceRequest.class);
+        for (int limit = request.limit; ; limit = Math.max(1, limit / 4)) {
+            Optional<Bytes> response = encodeSlice(request, request.query, limit);
+            if (response.isPresent()) return response.get();
+        }
     }
 
-    /** Tries smaller slices until the result fits in the memory budget and in a message. */
-    private <R> CompletableFuture<Bytes> respond(SliceRequest request, InstanceQuery<R> query, int limit) {
+    private <R> Optional<Bytes> encodeSlice(SliceRequest request, InstanceQuery<R> query, int limit) {
         ResultMemory<R> memory = new ResultMemory<>(query, UnaryOperator.identity());
-        return evaluateSlice(request, query, limit, memory)
-                .thenApply(slice -> encode(slice, limit == 1 ? Integer.MAX_VALUE : RESPONSE_BYTES_MAX))
-                .whenComplete((done, failure) -> memory.held.close())
-                .exceptionally(failure -> {
-                    if (memory.refused && limit > 1) return Optional.empty();
-                    throw new CompletionException(Problems.unwrap(failure));
-                })
-                .thenCompose(response -> response.isPresent()
-                        ? completedFuture(response.get())
-                        : respond(request, query, Math.max(1, limit / 4)));
+        try (memory.held) {
+            SliceResult<R> slice = evaluateSlice(request, limit, memory);
+            return BlockingCalls.runOn(
+                    workers, () -> encode(slice, limit == 1 ? Integer.MAX_VALUE : RESPONSE_BYTES_MAX));
+        } catch (AttuneException e) {
+            if (memory.refused && limit > 1) return Optional.empty();
+            throw e;
+        }
     }
 
     private static Optional<Bytes> encode(SliceResult<?> slice, int bytesMax) {
@@ -241,11 +232,14 @@ public final class InstanceDirectory {
         return Records.write(slice.result, bytesMax).map(header::concat);
     }
 
-    private <R> CompletableFuture<SliceResult<R>> receive(
-            Bytes response, InstanceQuery<R> query, ResultMemory<R> memory) {
+    private <R> SliceResult<R> fetchSlice(String node, SliceRequest request, ResultMemory<R> memory) {
+        Bytes response = Futures.await(peers.call(node, Records.write(request)));
         Runnable release = memory.hold(response);
-        return CompletableFuture.supplyAsync(() -> decode(response, query, memory.compact), workers)
-                .whenComplete((done, failure) -> release.run());
+        try {
+            return BlockingCalls.runOn(workers, () -> decode(response, memory.query, memory.compact));
+        } finally {
+            release.run();
+        }
     }
 
     private static <R> SliceResult<R> decode(Bytes response, InstanceQuery<R> query, UnaryOperator<R> compact) {
@@ -254,21 +248,17 @@ public final class InstanceDirectory {
         return new SliceResult<>(header, compact.apply(Records.read(Bytes.wrap(in.rest()), query.resultType())));
     }
 
-    private <R> CompletableFuture<SliceResult<R>> evaluateSlice(
-            SliceRequest request, InstanceQuery<R> query, int limit, ResultMemory<R> memory) {
-        InstanceSummary summary = new InstanceSummary(local.count(request.selection.scope), local.run());
-        long rollCall = query instanceof InstanceQuery.Ids ids ? ids.rollCall() : 0;
-        Instances.Slice slice = local.slice(request.selection.scope, request.from, limit, rollCall);
-        return evaluate(request.selection, query, slice.records(), memory)
-                .thenApply(result -> new SliceResult<>(new SliceHeader(summary, slice.next(), limit), result));
-    }
-
-    private <R> CompletableFuture<R> evaluate(
-            Selection selection, InstanceQuery<R> query, List<InstanceRecord> records, ResultMemory<R> memory) {
-        CompletableFuture<List<InstanceRecord>> selected = selection.affectedBy.isEmpty()
-                ? completedFuture(records)
-                : impact.findTouched(selection.affectedBy, selection.rollout, records);
-        return selected.thenApplyAsync(each -> memory.compact.apply(query.evaluate(each, memory::add)), workers);
+    private <R> SliceResult<R> evaluateSlice(SliceRequest request, int limit, ResultMemory<R> memory) {
+        Selection selection = request.selection;
+        InstanceSummary summary = new InstanceSummary(local.count(selection.scope), local.run());
+        long rollCall = memory.query instanceof InstanceQuery.Ids ids ? ids.rollCall() : 0;
+        Instances.Slice slice = local.slice(selection.scope, request.from, limit, rollCall);
+        List<InstanceRecord> selected = selection.affectedBy.isEmpty()
+                ? slice.records()
+                : Futures.await(impact.findTouched(selection.affectedBy, selection.rollout, slice.records()));
+        R result =
+                BlockingCalls.runOn(workers, () -> memory.compact.apply(memory.query.evaluate(selected, memory::add)));
+        return new SliceResult<>(new SliceHeader(summary, slice.next(), limit), result);
     }
 
     /** Counts the results of one query. */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** The other nodes, as {@link InstanceDirectory} reaches them. Thread-safe; never blocks. */
+/** The other nodes, as {@link InstanceDirectory} reaches them. Thread-safe. */
 public interface InstancePeers {
     /** The peers of a single node. */
     InstancePeers NONE = new InstancePeers() {
@@ -29,8 +29,8 @@ public interface InstancePeers {
     /** Calls {@link InstanceDirectory#respond} on a node. Fails if the node does not respond in time. */
     CompletableFuture<Bytes> call(String node, Bytes request);
 
-    /** Returns the instances of an environment that were recently told to stop, on all nodes that respond. That includes a node whose lease has ended with its last instance. */
-    default CompletableFuture<Set<InstanceRef>> listDeparted(String environment) {
-        return CompletableFuture.completedFuture(Set.of());
+    /** Returns the instances of an environment that were recently told to stop, on all nodes that respond. That includes a node whose lease has ended with its last instance. Blocks. */
+    default Set<InstanceRef> listDeparted(String environment) {
+        return Set.of();
     }
 }

@@ -11,7 +11,6 @@ import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.FlagSources;
-import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.services.files.read.FileListing;
 import dev.attune.services.files.read.FileService;
@@ -57,7 +56,8 @@ public final class InstanceService {
     /** Returns the instances that a change of the file would affect, also through imports. */
     public FleetView<List<InstanceRecord>> touched(Principal caller, Coordinate file) {
         caller.require(file, Verb.READ);
-        return Futures.await(directory.list(selectAffected(file, ""), ReadLevel.LINEARIZABLE))
+        return directory
+                .listRecords(selectAffected(file, ""), ReadLevel.LINEARIZABLE)
                 .map(all -> all.stream()
                         .filter(each -> caller.rights()
                                 .allows(
@@ -103,7 +103,8 @@ public final class InstanceService {
     }
 
     private <R, T> FleetView<T> query(Selection selection, InstanceQuery<R> query, Function<Stream<R>, T> merge) {
-        return Futures.await(directory.query(selection, query, ReadLevel.LINEARIZABLE))
+        return directory
+                .runQuery(selection, query, ReadLevel.LINEARIZABLE)
                 .map(parts -> merge.apply(parts.stream().map(InstanceDirectory.Part::result)));
     }
 

@@ -279,7 +279,7 @@ final class InstanceDirectoryTest {
     }
 
     private static VoterRoster readRoster(Node node) {
-        return node.directory.readRoster(ORDERS, node.listOthers()).join();
+        return node.directory.readRoster(ORDERS, node.listOthers());
     }
 
     @Test
@@ -436,7 +436,7 @@ final class InstanceDirectoryTest {
     }
 
     private FleetView<List<InstanceRecord>> list() {
-        return first.directory.list("prod", "orders", ReadLevel.LINEARIZABLE).join();
+        return first.directory.listRecords("prod", "orders", ReadLevel.LINEARIZABLE);
     }
 
     private List<KeyValue> read(KeyRange range) {
@@ -469,7 +469,7 @@ final class InstanceDirectoryTest {
         Node(String name) {
             this.name = name;
             Instances local = new Instances(name, Clock.systemUTC(), new MemoryBudget(budget::get));
-            directory = new InstanceDirectory(local, this, keyspace, Runnable::run, MemoryBudget.ofHeap());
+            directory = new InstanceDirectory(local, this, keyspace, Runnable::run, Runnable::run);
             announcer = new InstanceAnnouncer(
                     local, any -> presence, keyspace, new OneLease(), name.equals("r1"), now::get);
             nodes.put(name, this);
@@ -493,9 +493,8 @@ final class InstanceDirectoryTest {
         @Override
         public CompletableFuture<Bytes> call(String node, Bytes request) {
             if (cutOff.contains(node)) return InstancePeers.NONE.call(node, request);
-            return Objects.requireNonNull(nodes.get(node))
-                    .directory
-                    .respond(request)
+            return CompletableFuture.completedFuture(request)
+                    .thenApply(Objects.requireNonNull(nodes.get(node)).directory::respond)
                     .thenApply(response -> {
                         largestResponse.accumulateAndGet(response.size(), Math::max);
                         return response;

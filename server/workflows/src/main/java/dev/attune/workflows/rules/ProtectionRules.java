@@ -8,7 +8,6 @@ import dev.attune.config.instance.InstanceScope;
 import dev.attune.config.settings.DeliveryDefaults;
 import dev.attune.config.settings.ProtectionGuard;
 import dev.attune.model.config.FlagSources;
-import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.StoreView;
 import dev.attune.services.delivery.ApplicationProtection;
 import dev.attune.services.files.catalog.CatalogReader;
@@ -43,9 +42,9 @@ record ProtectionRules(TrafficSurvey survey, InstanceDirectory instances, GuardP
         Optional<Map<String, TrafficSurvey.Application>> found =
                 survey.run(new InstanceScope(environment, application));
         var selection = InstanceDirectory.Selection.of(environment, application);
-        Map<String, ConnectedReaders> readers =
-                ConnectedReaders.of(Futures.await(instances.query(selection, new InstanceQuery.Ids(), view.level()))
-                        .value());
+        Map<String, ConnectedReaders> readers = ConnectedReaders.of(instances
+                .runQuery(selection, new InstanceQuery.Ids(), view.level())
+                .value());
         Set<String> names = new TreeSet<>(new CatalogReader(view.store())
                 .listNames(environment, view.level())
                 .names());

@@ -112,7 +112,11 @@ final class VirtualLeader implements VotePeers, VoterCensus.Members, PeerChannel
         clock = time.clock();
         audit = new Audit(clock);
         directory = new InstanceDirectory(
-                new Instances(SELF.value(), clock, memory), InstancePeers.NONE, keyspace, time.workers(), memory);
+                new Instances(SELF.value(), clock, memory),
+                InstancePeers.NONE,
+                keyspace,
+                time.workers(),
+                time.workers());
         census = new VoterCensus(
                 SELF.value(),
                 this,
@@ -120,8 +124,8 @@ final class VirtualLeader implements VotePeers, VoterCensus.Members, PeerChannel
                 time.workers(),
                 this::readNanos);
         census.tick();
-        InstanceReader instances = (environment, application, level) ->
-                directory.list(environment, application, level).join();
+        InstanceReader instances =
+                (environment, application, level) -> directory.listRecords(environment, application, level);
         CheckedDelivery delivery = ImpatientDelivery.create(
                 new CheckedDelivery.Dependencies(keyspace, keyspace::keepAlive, directory, audit, memory, this::survey),
                 local,
@@ -283,7 +287,7 @@ final class VirtualLeader implements VotePeers, VoterCensus.Members, PeerChannel
 
     @Override
     public CompletableFuture<VoterRoster> readRoster(InstanceScope scope) {
-        return directory.readRoster(scope, Map.of()).thenApply(census::complete);
+        return CompletableFuture.completedFuture(census.complete(directory.readRoster(scope, Map.of())));
     }
 
     @Override

@@ -179,7 +179,7 @@ final class InMemoryNode {
     }
 
     private FleetView<List<InstanceRecord>> listInstances(String environment, String application, ReadLevel level) {
-        return directory.list(environment, application, level).join();
+        return directory.listRecords(environment, application, level);
     }
 
     /** Serves an administrator's request. The rollouts move on before the response, so no client has to wait for them. */

@@ -329,11 +329,13 @@ final class TuningFixture implements AutoCloseable {
     }
 
     /** The key's value in force. */
-    @Nullable String value() {
+    @Nullable
+    String value() {
         return value("queue.size");
     }
 
-    @Nullable String value(String key) {
+    @Nullable
+    String value(String key) {
         Map<String, String> keys = Documents.keys(FILE.file(), read().release().text());
         return keys == null ? null : keys.get(key);
     }
@@ -370,6 +372,6 @@ final class TuningFixture implements AutoCloseable {
     }
 
     private FleetView<List<InstanceRecord>> listInstances(String environment, String application, ReadLevel level) {
-        return directory.list(environment, application, level).join();
+        return directory.listRecords(environment, application, level);
     }
 }

@@ -152,8 +152,8 @@ public final class CrashDetector {
                 && restarted.stream()
                         .allMatch(each -> RestartedProcesses.listSuccessors(each, restarted)
                                 .isEmpty())) return Optional.empty();
-        FleetView<List<InstanceRecord>> fleet = Futures.await(
-                directory.list(application.environment(), application.application(), ReadLevel.LINEARIZABLE));
+        FleetView<List<InstanceRecord>> fleet =
+                directory.listRecords(application.environment(), application.application(), ReadLevel.LINEARIZABLE);
         if (fleet.unknown() > 0) return Optional.empty();
         Map<String, Long> connected = new HashMap<>();
         for (InstanceRecord each : fleet.value())
@@ -217,7 +217,7 @@ public final class CrashDetector {
 
     private int countVoters(InstanceScope application) {
         var selection = InstanceDirectory.Selection.of(application.environment(), application.application());
-        return Futures.await(directory.query(selection, new InstanceQuery.Ids(), ReadLevel.STALE)).value().stream()
+        return directory.runQuery(selection, new InstanceQuery.Ids(), ReadLevel.STALE).value().stream()
                 .flatMap(part -> part.result().voting().values().stream())
                 .mapToInt(List::size)
                 .sum();

@@ -3,14 +3,15 @@ package dev.attune.services.delivery.crashes;
 import dev.attune.config.record.Records;
 import dev.attune.model.Bytes;
 import dev.attune.rollout.record.InstanceRef;
+import dev.attune.services.base.concurrent.BlockingCalls;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Finds the instances on all nodes whose replacements may not have connected yet. Thread-safe; never blocks. */
+/** Finds the instances on all nodes whose replacements may not have connected yet. Thread-safe. */
 public final class RecentDepartures {
     /** The time in which a pod is usually scheduled, and its JVM reads its configuration. */
     private static final long REPLACEMENT_MILLIS = 60_000;
@@ -24,17 +25,12 @@ public final class RecentDepartures {
         this.peers = peers;
     }
 
-    /** Leaves out the nodes that do not respond. */
-    public CompletableFuture<Set<InstanceRef>> list(String environment, List<String> otherNodes) {
-        CompletableFuture<Stream<InstanceRef>> all =
-                CompletableFuture.completedFuture(local.listStopped(environment, REPLACEMENT_MILLIS).stream());
-        for (String node : otherNodes)
-            all = all.thenCombine(
-                    peers.apply(node, Bytes.utf8(environment))
-                            .thenApply(response -> Stream.of(Records.read(response, InstanceRef[].class)))
-                            .exceptionally(failure -> Stream.empty()),
-                    Stream::concat);
-        return all.thenApply(instances -> instances.collect(Collectors.toSet()));
+    /** Leaves out the nodes that do not respond. Blocks. */
+    public Set<InstanceRef> list(String environment, Collection<String> otherNodes) {
+        Set<InstanceRef> all = new HashSet<>(local.listStopped(environment, REPLACEMENT_MILLIS));
+        for (Bytes each : BlockingCalls.gather(otherNodes, node -> peers.apply(node, Bytes.utf8(environment)))
+                .values()) all.addAll(List.of(Records.read(each, InstanceRef[].class)));
+        return all;
     }
 
     /** Responds to the request of another node. */

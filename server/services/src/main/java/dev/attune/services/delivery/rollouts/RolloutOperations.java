@@ -35,7 +35,6 @@ import dev.attune.rollout.record.RolloutKeys;
 import dev.attune.rollout.record.RolloutRecord;
 import dev.attune.rollout.record.RolloutRecordCodec;
 import dev.attune.services.base.audit.Audit;
-import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.services.base.keyspace.StoreView;
@@ -328,7 +327,7 @@ public final class RolloutOperations {
         int files = record.plan().files().size();
         int instancesMax = FILES_TIMES_INSTANCES_MAX / files;
         if (instancesMax >= Cohort.SIZE_MAX || !(record.plan().strategy() instanceof Strategy.Progressive)) return;
-        long instances = Futures.await(dependencies.enrolment.countAffected(record));
+        long instances = dependencies.enrolment.countAffected(record);
         if (instances > instancesMax)
             throw new AttuneException(
                     ErrorCode.TOO_LARGE,
@@ -427,7 +426,7 @@ public final class RolloutOperations {
 
     /** Returns the affected instances that do not vote, because they do not understand directives. */
     public FleetView<Set<InstanceRef>> silent(RolloutRecord record) {
-        return Futures.await(dependencies.enrolment.silent(record));
+        return dependencies.enrolment.silent(record);
     }
 
     /** Fails with {@code PERMISSION_DENIED} if the caller wrote the approved change of a rollout, whose stages are part of the approval. */

@@ -136,8 +136,7 @@ final class TwoNodes implements AutoCloseable {
                         (node, request) -> node.equals("second")
                                 ? CompletableFuture.completedFuture(second.respond(request))
                                 : InstancePeers.NONE.call(node, request))
-                .list(environment, List.of("second", "third"))
-                .join();
+                .list(environment, List.of("second", "third"));
     }
 
     String readFailedStart() {

@@ -209,8 +209,7 @@ public final class SteppedRollouts {
         for (var move : record.plan().files()) {
             String application = move.file().application();
             for (InstanceRecord each : instances
-                    .list(record.environment(), application, ReadLevel.LINEARIZABLE)
-                    .join()
+                    .listRecords(record.environment(), application, ReadLevel.LINEARIZABLE)
                     .value())
                 concerned.add(new InstanceRef(application, each.spec().id()));
         }

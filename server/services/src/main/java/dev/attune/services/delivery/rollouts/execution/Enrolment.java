@@ -36,13 +36,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the connected instances that a rollout's files affect, directly or through imports. */
+/** Finds the connected instances that a rollout's files affect, directly or through imports. Its methods block. */
 public final class Enrolment {
     private final InstanceDirectory directory;
     private final OverriddenInstances overridden;
@@ -54,7 +53,7 @@ public final class Enrolment {
         this.overridden = new OverriddenInstances(store, directory);
     }
 
-    /** Returns a transition in which the new targets that would not get the rollout's values belong to no stage. Blocks. */
+    /** Returns a transition in which the new targets that would not get the rollout's values belong to no stage. */
     public Transition deferOverridden(Rollout rollout, Transition transition) {
         if (!(transition instanceof Transition.Mark mark)
                 || rollout.record().phase() == Phase.DO_COMMIT
@@ -71,18 +70,17 @@ public final class Enrolment {
                 && (known == null || known.progress().dropped());
     }
 
-    /** Returns the instances that do not vote, and can be canaries. Blocks. */
+    /** Returns the instances that do not vote, and can be canaries. */
     public Set<InstanceRef> listSilentCandidates(RolloutRecord record) {
-        Set<InstanceRef> candidates =
-                new TreeSet<>(Futures.await(silent(record)).value());
+        Set<InstanceRef> candidates = new TreeSet<>(silent(record).value());
         if (!candidates.isEmpty()) candidates.removeAll(overridden.find(record));
         return candidates;
     }
 
-    /** Fails with {@code FAILED_PRECONDITION} if instances read these files, and none of them can be restarted. Blocks. */
+    /** Fails with {@code FAILED_PRECONDITION} if instances read these files, and none of them can be restarted. */
     public void requireRestartable(List<Coordinate> files) {
         Selection readers = Selection.of(files.get(0).environment(), "").onlyAffectedBy(files);
-        var found = Futures.await(directory.query(readers, new InstanceQuery.Statuses(), ReadLevel.STALE));
+        var found = directory.runQuery(readers, new InstanceQuery.Statuses(), ReadLevel.STALE);
         List<InstanceSpec> instances = found.value().stream()
                 .flatMap(part -> Stream.of(part.result()))
                 .map(each -> each.spec().toSpec())
@@ -97,7 +95,7 @@ public final class Enrolment {
                         + " has opted in to restarts, so --restart would test nothing (expected: attune.restart.enabled=true in the application, or no --restart)");
     }
 
-    /** Returns those of some instances that have work. Blocks. */
+    /** Returns those of some instances that have work. */
     Set<InstanceRef> selectBusy(String environment, List<InstanceRef> instances) {
         Map<String, Set<String>> ids = new HashMap<>();
         return instances.stream()
@@ -108,38 +106,28 @@ public final class Enrolment {
     }
 
     /** Polls the affected instances that become the targets: those that vote, and under guards the listening ones that are needed. */
-    CompletableFuture<FleetView<FleetCensus.Poll>> pollTargets(RolloutRecord record, Executor workers) {
-        var voters = queryAffected(record)
-                .thenCompose(view -> selectListeners(record, view.value(), workers)
-                        .thenApply(listeners -> toTargets(view, listeners)));
-        if (!record.plan().restarts().isRequested()) return voters;
+    FleetView<FleetCensus.Poll> pollTargets(RolloutRecord record) {
+        FleetView<List<Part<IdLists>>> view = queryAffected(record);
+        Set<InstanceRef> listeners = isGuarded(record) ? selectListeners(record.environment(), view.value()) : Set.of();
         // In this order, an instance that stops between the two queries is in both results instead of none.
-        return voters.thenCompose(view -> directory
-                .listDeparted(record.environment())
-                .thenApply(departed -> view.map(
-                        poll -> new FleetCensus.Poll(poll.responses(), poll.pending(), departed, poll.nonVoters()))));
+        Set<InstanceRef> departed =
+                record.plan().restarts().isRequested() ? directory.listDeparted(record.environment()) : Set.of();
+        return toPoll(view, ids -> listTargets(ids, listeners::contains))
+                .map(poll -> new FleetCensus.Poll(poll.responses(), poll.pending(), departed, listeners));
     }
 
-    private CompletableFuture<Set<InstanceRef>> selectListeners(
-            RolloutRecord record, List<Part<IdLists>> parts, Executor workers) {
-        if (!isGuarded(record)
-                || parts.stream().allMatch(each -> each.result().listening().isEmpty()))
-            return CompletableFuture.completedFuture(Set.of());
-        return CompletableFuture.supplyAsync(() -> ConnectedReaders.of(parts), workers)
-                .thenCompose(readers -> selectMatched(record.environment(), readers));
-    }
-
-    private CompletableFuture<Set<InstanceRef>> selectMatched(String environment, Map<String, ConnectedReaders> all) {
+    private Set<InstanceRef> selectListeners(String environment, List<Part<IdLists>> parts) {
+        if (parts.stream().allMatch(each -> each.result().listening().isEmpty())) return Set.of();
         Set<InstanceRef> selected = new ConcurrentSkipListSet<>();
         List<CompletableFuture<Void>> selections = new ArrayList<>();
-        all.forEach((application, readers) -> {
+        ConnectedReaders.of(parts).forEach((application, readers) -> {
             if (readers.needsListeners())
                 selections.add(measured.listMatched(new InstanceScope(environment, application))
                         .thenAccept(matched -> readers.selectListeners(matched)
                                 .forEach(id -> selected.add(new InstanceRef(application, id)))));
         });
-        return CompletableFuture.allOf(selections.toArray(CompletableFuture[]::new))
-                .thenApply(done -> new TreeSet<>(selected));
+        selections.forEach(Futures::await);
+        return new TreeSet<>(selected);
     }
 
     private static boolean isGuarded(RolloutRecord record) {
@@ -148,25 +136,18 @@ public final class Enrolment {
                 && plan.stages().stream().anyMatch(Stage::judged);
     }
 
-    private static FleetView<FleetCensus.Poll> toTargets(
-            FleetView<List<Part<IdLists>>> view, Set<InstanceRef> listeners) {
-        return toPoll(view, ids -> listTargets(ids, listeners::contains))
-                .map(poll -> new FleetCensus.Poll(poll.responses(), poll.pending(), Set.of(), listeners));
-    }
-
     private static Stream<InstanceRef> listTargets(IdLists ids, Predicate<InstanceRef> listeners) {
         return Stream.concat(toRefs(ids.voting()), toRefs(ids.listening()).filter(listeners));
     }
 
     /** Polls the instances of an environment that can be targets. A client whose long polls have ended stays listed, but is gone. */
-    CompletableFuture<FleetView<FleetCensus.Poll>> pollConnected(String environment) {
-        return directory
-                .query(Selection.of(environment, ""), new InstanceQuery.Ids(), ReadLevel.STALE)
-                .thenApply(view -> toPoll(view, ids -> listTargets(ids, any -> true)));
+    FleetView<FleetCensus.Poll> pollConnected(String environment) {
+        var view = directory.runQuery(Selection.of(environment, ""), new InstanceQuery.Ids(), ReadLevel.STALE);
+        return toPoll(view, ids -> listTargets(ids, any -> true));
     }
 
     /** Polls the instances that have responded to a roll call of a rollout. */
-    CompletableFuture<FleetCensus.Poll> pollResponsive(Rollout rollout, long call) {
+    FleetCensus.Poll pollResponsive(Rollout rollout, long call) {
         List<String> applications = rollout.targets().keySet().stream()
                 .map(InstanceRef::application)
                 .distinct()
@@ -177,33 +158,30 @@ public final class Enrolment {
                 .filter(each -> each.getValue().progress().isNonVoter())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-        return directory
-                .query(scope, new InstanceQuery.Ids(call), ReadLevel.STALE)
-                .thenApply(view -> toPoll(view, ids -> listTargets(ids, nonVoters::contains))
-                        .value());
+        var view = directory.runQuery(scope, new InstanceQuery.Ids(call), ReadLevel.STALE);
+        return toPoll(view, ids -> listTargets(ids, nonVoters::contains)).value();
     }
 
-    public CompletableFuture<Long> countAffected(RolloutRecord record) {
-        return queryAffected(record)
-                .thenApply(view -> view.unknown()
-                        + view.value().stream()
-                                .flatMap(part -> toAllRefs(part.result()))
-                                .distinct()
-                                .count());
+    public long countAffected(RolloutRecord record) {
+        FleetView<List<Part<IdLists>>> view = queryAffected(record);
+        return view.unknown()
+                + view.value().stream()
+                        .flatMap(part -> toAllRefs(part.result()))
+                        .distinct()
+                        .count();
     }
 
     /** Returns the affected instances that do not vote, and get the release as an ordinary update. */
-    public CompletableFuture<FleetView<Set<InstanceRef>>> silent(RolloutRecord record) {
-        return queryAffected(record)
-                .thenApply(view -> view.map(parts -> {
-                    Set<InstanceRef> silent = new TreeSet<>();
-                    parts.forEach(part -> toRefs(part.result().silent()).forEach(silent::add));
-                    parts.forEach(part -> toRefs(part.result().voting()).forEach(silent::remove));
-                    return silent;
-                }));
+    public FleetView<Set<InstanceRef>> silent(RolloutRecord record) {
+        return queryAffected(record).map(parts -> {
+            Set<InstanceRef> silent = new TreeSet<>();
+            parts.forEach(part -> toRefs(part.result().silent()).forEach(silent::add));
+            parts.forEach(part -> toRefs(part.result().voting()).forEach(silent::remove));
+            return silent;
+        });
     }
 
-    private CompletableFuture<FleetView<List<Part<IdLists>>>> queryAffected(RolloutRecord record) {
+    private FleetView<List<Part<IdLists>>> queryAffected(RolloutRecord record) {
         Selection affected = record.kind() == RolloutKind.RESTART
                 ? Selection.of(
                         record.environment(),
@@ -213,7 +191,7 @@ public final class Enrolment {
                                 .map(FileMove::file)
                                 .toList())
                         .byRollout(record.number());
-        return directory.query(affected, new InstanceQuery.Ids(), ReadLevel.LINEARIZABLE);
+        return directory.runQuery(affected, new InstanceQuery.Ids(), ReadLevel.LINEARIZABLE);
     }
 
     private static FleetView<FleetCensus.Poll> toPoll(

@@ -9,7 +9,6 @@ import dev.attune.rollout.plan.FileMove;
 import dev.attune.rollout.plan.Strategy;
 import dev.attune.rollout.record.InstanceRef;
 import dev.attune.rollout.record.RolloutRecord;
-import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.services.base.keyspace.Transactions;
@@ -71,7 +70,7 @@ final class OverriddenInstances {
 
     private Stream<InstanceRecord> listReaders(List<Coordinate> files) {
         Selection readers = Selection.of(files.get(0).environment(), "").onlyAffectedBy(files);
-        return Futures.await(directory.query(readers, new InstanceQuery.Statuses(), ReadLevel.STALE)).value().stream()
+        return directory.runQuery(readers, new InstanceQuery.Statuses(), ReadLevel.STALE).value().stream()
                 .flatMap(part -> Stream.of(part.result()));
     }
 

@@ -3,6 +3,7 @@ package dev.attune.services.delivery.rollouts.execution;
 import dev.attune.config.instance.FleetView;
 import dev.attune.http.Problems;
 import dev.attune.http.RequestMemory;
+import dev.attune.http.WorkerPool;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.http.memory.MemoryPool;
 import dev.attune.model.AttuneException;
@@ -32,6 +33,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -197,24 +199,30 @@ final class RolloutController {
 
     private void callRoll(Rollout rollout, LeaderState state, long call) {
         state.callingRoll = true;
-        enrolment
-                .pollResponsive(rollout, call)
-                .whenComplete((poll, failure) -> host.lane().execute(() -> {
-                    state.callingRoll = false;
-                    // The next tick polls again.
-                    if (failure != null) return;
-                    state.rollCall.record(call, poll, host.monotonicMillis().getAsLong());
-                    host.settle().run();
-                }));
+        // The targets keep changing on the lane.
+        Rollout copy = rollout.copy();
+        poll(() -> enrolment.pollResponsive(copy, call), (poll, failure) -> {
+            state.callingRoll = false;
+            // The next tick polls again.
+            if (failure != null) return;
+            state.rollCall.record(call, poll, host.monotonicMillis().getAsLong());
+            host.settle().run();
+        });
+    }
+
+    /** Runs a query that waits for other nodes, and continues on the lane. */
+    private <T> void poll(Supplier<T> query, BiConsumer<T, @Nullable Throwable> then) {
+        var unused = CompletableFuture.supplyAsync(() -> WorkerPool.park(query), host.workers())
+                .whenComplete((result, failure) -> host.lane().execute(() -> then.accept(result, failure)));
     }
 
     private void enrol(Rollout rollout, LeaderState state) {
         if (enrolling == CONCURRENT_ENROLMENTS || host.monotonicMillis().getAsLong() < state.enrolAtMillis) return;
-        CompletableFuture<FleetView<FleetCensus.Poll>> polled = enrolment.pollTargets(rollout.record(), host.workers());
+        RolloutRecord record = rollout.record();
         state.busy = true;
         enrolling++;
-        polled.whenComplete((view, failure) -> {
-            host.lane().execute(() -> enrolling--);
+        poll(() -> enrolment.pollTargets(record), (view, failure) -> {
+            enrolling--;
             onLane(state, failure, () -> selectTargets(rollout, state, view));
         });
     }
@@ -336,12 +344,10 @@ final class RolloutController {
         for (RolloutId each : rollouts.all().keySet()) environments.add(each.environment());
         for (String each : environments) {
             if (!polling.add(each)) continue;
-            enrolment
-                    .pollConnected(each)
-                    .whenComplete((poll, failure) -> host.lane().execute(() -> {
-                        polling.remove(each);
-                        if (failure == null) observed(each, poll);
-                    }));
+            poll(() -> enrolment.pollConnected(each), (poll, failure) -> {
+                polling.remove(each);
+                if (failure == null) observed(each, poll);
+            });
         }
     }
 
@@ -363,17 +369,15 @@ final class RolloutController {
         state.seekDue = false;
         state.soughtStep = record.step();
         state.seekingNewcomers = true;
-        enrolment
-                .pollTargets(record, host.workers())
-                .whenComplete((view, failure) -> host.lane().execute(() -> {
-                    seeking--;
-                    state.seekingNewcomers = false;
-                    Rollout rollout = rollouts.find(id);
-                    // The next poll follows in a second.
-                    if (failure != null || rollout == null) return;
-                    SortedSet<InstanceRef> newcomers = view.value().findNewcomers(rollout, revision);
-                    if (hasRoomForTargets(newcomers.size())) state.census.recordVoters(rollout, view.value(), revision);
-                    host.settle().run();
-                }));
+        poll(() -> enrolment.pollTargets(record), (view, failure) -> {
+            seeking--;
+            state.seekingNewcomers = false;
+            Rollout rollout = rollouts.find(id);
+            // The next poll follows in a second.
+            if (failure != null || rollout == null) return;
+            SortedSet<InstanceRef> newcomers = view.value().findNewcomers(rollout, revision);
+            if (hasRoomForTargets(newcomers.size())) state.census.recordVoters(rollout, view.value(), revision);
+            host.settle().run();
+        });
     }
 }

@@ -4,19 +4,18 @@ import dev.attune.services.auth.TrustRule;
 import dev.attune.services.auth.TrustService;
 import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.ReadLevel;
-import dev.attune.services.base.problems.TaskFailures;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the stored keys of issuers current. After a failure, the stored keys stay in use. Thread-safe; does not block. */
+/** Keeps the stored keys of issuers current. After a failure, the stored keys stay in use. Thread-safe. */
 public final class IssuerKeyRefresher {
     private static final Logger LOG = LoggerFactory.getLogger(IssuerKeyRefresher.class);
     // Anybody can send a token with an unknown key, so this limits the requests to an issuer.
     private static final long PAUSE_MILLIS = 1_000;
-    private static final String TASK = "issuer-keys";
 
     private final TrustService trust;
     private final Map<TrustRule.Issuer, CompletableFuture<TrustRule.IssuerKeys>> running = new ConcurrentHashMap<>();
@@ -25,19 +24,11 @@ public final class IssuerKeyRefresher {
         this.trust = trust;
     }
 
-    /** Starts to refresh every issuer, so that a key that was withdrawn stops working. */
-    public void refreshAll(TaskFailures failures) {
-        Thread.startVirtualThread(() -> {
-            try {
-                Futures.await(trust.read(ReadLevel.STALE)).keys().keySet().stream()
-                        .map(this::refresh)
-                        .toList()
-                        .forEach(Futures::await);
-                failures.clear(TASK);
-            } catch (RuntimeException e) {
-                failures.record(TASK, e);
-            }
-        });
+    /** Refreshes every issuer, so that a key that was withdrawn stops working. Blocks. One failure does not stop the others. */
+    public void refreshAll() {
+        Set<TrustRule.Issuer> issuers =
+                Futures.await(trust.read(ReadLevel.STALE)).keys().keySet();
+        issuers.stream().map(this::refresh).toList().forEach(Futures::await);
     }
 
     /** Completes with an issuer's current keys. Callers share one request, which starts after a pause. */

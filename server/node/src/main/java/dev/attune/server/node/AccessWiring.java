@@ -55,7 +55,7 @@ final class AccessWiring {
     private static final long EXPIRY_SECONDS = 1;
     private static final long EVICTION_SECONDS = 60;
 
-    private static final long KEY_REFRESH_MINUTES = 5;
+    private static final long KEY_REFRESH_SECONDS = 300;
 
     private final NodeCore core;
     private final NodeOptions options;
@@ -160,11 +160,9 @@ final class AccessWiring {
         new UserRoutes(users, people, new DepartureService(store, people, users, tokens, audit)).mount(table);
         PasswordLogins passwords = new PasswordLogins(users, logins, () -> directory, System::nanoTime);
         new LoginRoutes(logins, passwords, () -> provider).mount(table);
-        LoginRecheck recheck = new LoginRecheck(
-                logins,
-                () -> directory.filter(ldap -> core.status().isLeader()),
-                core.threads().failures());
-        core.threads().timer().scheduleWithFixedDelay(recheck::start, 1, 1, TimeUnit.MINUTES);
+        LoginRecheck recheck = new LoginRecheck(logins);
+        new LeaderTasks(core.threads(), () -> core.status().isLeader())
+                .every(60, "ldap-recheck", () -> directory.ifPresent(recheck::run));
         mountTrust(table, new TrustService(store, audit, new IssuerKeyFetcher(() -> kubernetes)::fetch));
         new AccessReviewRoutes(new AccessReviewService(store, tokens, externalRoles, clock)).mount(table);
         return signing;
@@ -174,12 +172,6 @@ final class AccessWiring {
         new TrustRoutes(trust).mount(table);
         IssuerKeyRefresher refresher = new IssuerKeyRefresher(trust);
         tokens.acceptIdentityTokens(new WorkloadAuthenticator(trust, refresher, tokens, clock)::authenticate);
-        core.threads()
-                .timer()
-                .scheduleWithFixedDelay(
-                        () -> refresher.refreshAll(core.threads().failures()),
-                        1,
-                        KEY_REFRESH_MINUTES,
-                        TimeUnit.MINUTES);
+        LeaderTasks.onEveryNode(core.threads()).every(KEY_REFRESH_SECONDS, "issuer-keys", refresher::refreshAll);
     }
 }

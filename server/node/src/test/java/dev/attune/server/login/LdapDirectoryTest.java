@@ -18,7 +18,6 @@ import dev.attune.services.auth.TokenService;
 import dev.attune.services.base.audit.Audit;
 import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.StoreKeyspace;
-import dev.attune.services.base.problems.TaskFailures;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.util.List;
@@ -44,7 +43,7 @@ final class LdapDirectoryTest {
     private final TokenService tokens = new TokenService(store, Clock.systemUTC());
     private final LoginService logins =
             new LoginService(new KeyspaceClient(store), new Audit(Clock.systemUTC()), Clock.systemUTC());
-    private final LoginRecheck recheck = new LoginRecheck(logins, Optional::empty, new TaskFailures("n1"));
+    private final LoginRecheck recheck = new LoginRecheck(logins);
     private final LdapDirectory directory = createDirectory();
 
     LdapDirectoryTest() throws LDAPException {}

@@ -91,12 +91,7 @@ final class ApplicationImport {
         List<InstanceNames> instances = signals.listNames(scope);
         boolean isCurrent =
                 !replays && instances.equals(matchedInstances) && nowMillis < matchedMillis + steps.times(MATCH_STEPS);
-        if (!isCurrent)
-            match(
-                    select(queries.findProcesses(scope.application(), instances), budget, nowMillis),
-                    instances,
-                    budget,
-                    nowMillis);
+        if (!isCurrent) match(queries, instances, budget, nowMillis);
         List<RawSeries> series = readSamples(queries, replays, budget, nowMillis);
         return BlockingCalls.runOn(workers, () -> ingest(series, replays, nowMillis));
     }
@@ -116,10 +111,10 @@ final class ApplicationImport {
         return List.copyOf(all.values());
     }
 
-    private void match(List<RawSeries> found, List<InstanceNames> instances, ResponseBudget budget, long nowMillis) {
+    private void match(WorkQueries work, List<InstanceNames> instances, ResponseBudget budget, long nowMillis) {
         Map<ScrapedProcess, Set<String>> processes = new HashMap<>();
         Map<Map<String, String>, Integer> series = new HashMap<>();
-        for (RawSeries each : found) {
+        for (RawSeries each : select(work.findProcesses(scope.application(), instances), budget, nowMillis)) {
             ScrapedProcess process = ScrapedProcess.of(each.labels());
             processes
                     .computeIfAbsent(process, absent -> new HashSet<>())

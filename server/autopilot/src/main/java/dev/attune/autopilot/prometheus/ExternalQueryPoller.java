@@ -72,13 +72,8 @@ public final class ExternalQueryPoller {
         try {
             record(poll, read(poll, signals.fleet(poll.scope).cohorts().keySet()));
         } catch (RuntimeException e) {
-            record(
-                    poll,
-                    new Reading(
-                            Double.NaN,
-                            0,
-                            0,
-                            "the poll failed: " + Problems.unwrap(e).getMessage()));
+            String reason = "the poll failed: " + Problems.unwrap(e).getMessage();
+            record(poll, new Reading(Double.NaN, 0, 0, reason));
         } finally {
             inFlight.remove(poll);
         }

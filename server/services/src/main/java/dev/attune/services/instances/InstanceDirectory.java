@@ -1,6 +1,5 @@
 package dev.attune.services.instances;
 
-
 import dev.attune.config.instance.FleetView;
 import dev.attune.config.instance.InstanceRecord;
 import dev.attune.config.instance.InstanceScope;
@@ -173,14 +172,14 @@ public final class InstanceDirectory {
         calls.put(
                 local.node(),
                 CompletableFuture.supplyAsync(() -> queryNode(local.node(), selection, memory), Runnable::run));
-        Map<String, NodeResult<R>> results;
         try (memory.held) {
-            results = BlockingCalls.gather(calls.keySet(), calls::get);
+            calls.values().forEach(call -> Futures.await(call.handle((_, _) -> true)));
         }
+
         List<Part<R>> parts = new ArrayList<>();
         Map<String, InstanceSummary> responses = new HashMap<>();
         calls.forEach((node, call) -> {
-            if (!results.containsKey(node) && !memory.refused && !node.equals(local.node())) {
+            if (call.isCompletedExceptionally() && !memory.refused && !node.equals(local.node())) {
                 LOG.debug("event=instances-not-read node={}", node, call.exceptionNow());
                 return;
             }

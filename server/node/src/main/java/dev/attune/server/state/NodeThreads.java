@@ -10,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
@@ -33,6 +34,8 @@ public final class NodeThreads implements AutoCloseable {
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         backups = Executors.newSingleThreadScheduledExecutor(factory("attune-backup-" + node));
         watchdog = Executors.newSingleThreadScheduledExecutor(factory("attune-watchdog-" + node));
+        CarrierGuard carriers = new CarrierGuard();
+        var unused = watchdog.scheduleWithFixedDelay(carriers::check, CarrierGuard.PERIOD_MILLIS, CarrierGuard.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
         requests = new WorkerPool("attune-call-" + node, WorkerPool.REQUEST_THREADS);
         background = new WorkerPool("attune-task-" + node, BACKGROUND_THREADS);
         Runtime jvm = Runtime.getRuntime();

@@ -13,11 +13,9 @@ public final class FrameBatch {
         message.bytes(frame);
     }
 
-    /** Appends a frame in two parts: a header for this receiver, and a body that all receivers share. */
-    public static void append(Encoder message, byte[] head, byte[] body) {
-        message.varint((long) head.length + body.length);
-        message.raw(head, 0, head.length);
-        message.raw(body, 0, body.length);
+    /** Returns the prefix of a frame of this size, for a sender that writes the frame's parts itself. */
+    public static byte[] toPrefix(int frameBytes) {
+        return new Encoder(0).varint(frameBytes).toArray();
     }
 
     /** Hands each frame of a message to {@code frames}, in order; malformed lengths are refused before use. */

@@ -24,7 +24,7 @@ public final class Accidents {
      */
     public static <T> T runWithoutOption(
             Principal caller, String command, Set<WarningCode> accepted, Supplier<T> write) {
-        return Call.run(call -> call.protocolWrite = new ProtocolWrite(caller, command, accepted), write);
+        return CallContext.run(call -> call.protocolWrite = new ProtocolWrite(caller, command, accepted), write);
     }
 
     /**
@@ -34,7 +34,7 @@ public final class Accidents {
      */
     public static void refuse(WarningCode code, String message) {
         if (findCaller().isEmpty() || isAccepted(code)) return;
-        ProtocolWrite write = Call.current().protocolWrite;
+        ProtocolWrite write = CallContext.current().protocolWrite;
         String advice = write != null
                 ? " If that is intended, use the CLI: attune " + write.command + " --accept-warning " + code.word()
                 : " If that is intended, add --accept-warning " + code.word();
@@ -42,9 +42,9 @@ public final class Accidents {
     }
 
     public static boolean isAccepted(WarningCode code) {
-        ProtocolWrite write = Call.current().protocolWrite;
+        ProtocolWrite write = CallContext.current().protocolWrite;
         if (write != null) return write.accepted.contains(code);
-        return Call.findRequest()
+        return CallContext.findRequest()
                 .flatMap(request -> request.header(CodedWarning.ACCEPT_HEADER))
                 .filter(codes -> Arrays.stream(codes.split(",", -1))
                         .anyMatch(each -> each.strip().equals(code.word())))
@@ -53,7 +53,9 @@ public final class Accidents {
 
     /** Returns the sender of the request, so that a refusal names only what the sender may see. */
     public static Optional<Principal> findCaller() {
-        ProtocolWrite write = Call.current().protocolWrite;
-        return write != null ? Optional.of(write.caller) : Call.findRequest().map(Request::principal);
+        ProtocolWrite write = CallContext.current().protocolWrite;
+        return write != null
+                ? Optional.of(write.caller)
+                : CallContext.findRequest().map(Request::principal);
     }
 }

@@ -7,6 +7,7 @@ import tools.jackson.core.io.IOContext;
 import tools.jackson.core.json.ByteSourceJsonBootstrapper;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.sym.ByteQuadsCanonicalizer;
+import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -18,6 +19,8 @@ public final class BodyJsonFactory extends JsonFactory {
 
     public BodyJsonFactory(StreamReadConstraints limits) {
         super(builderWithJackson2Defaults()
+                // The pool of Jackson 2 has buffers for each thread, and each request has a new one.
+                .recyclerPool(JsonRecyclerPools.sharedStripedArrayPool())
                 .streamReadConstraints(limits)
                 .disable(Feature.CANONICALIZE_PROPERTY_NAMES)
                 .disable(Feature.INTERN_PROPERTY_NAMES));

@@ -5,7 +5,7 @@ import dev.attune.model.ErrorCode;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** The time by which the caller of a write needs its response, for protocols whose clients give up sooner than Attune's. It is a part of the {@link Call}. */
+/** The time by which the caller of a write needs its response, for protocols whose clients give up sooner than Attune's. It is a part of the {@link CallContext}. */
 public final class CallerDeadline {
     // For the last transaction, and the way to the client.
     private static final long MARGIN_MILLIS = 800;
@@ -30,7 +30,7 @@ public final class CallerDeadline {
 
     /** Runs a write with this deadline. */
     public void run(Runnable write) {
-        Call.run(call -> call.deadline = this, () -> {
+        CallContext.run(call -> call.deadline = this, () -> {
             write.run();
             return true;
         });
@@ -38,19 +38,19 @@ public final class CallerDeadline {
 
     /** Returns whether the caller of this thread has such a deadline. */
     public static boolean isSet() {
-        return Call.current().deadline != null;
+        return CallContext.current().deadline != null;
     }
 
     /** Returns how much of a wait fits before the deadline. */
     public static long limit(long millis) {
-        CallerDeadline deadline = Call.current().deadline;
+        CallerDeadline deadline = CallContext.current().deadline;
         return Math.max(0, deadline == null ? millis : Math.min(millis, deadline.measureLeftMillis()));
     }
 
     /** Fails if the caller has gone, or would be gone before it gets the response. Call it before a commit that has waited. */
     public static void requireWaiting() {
         RequestMemory.requireConnected();
-        CallerDeadline deadline = Call.current().deadline;
+        CallerDeadline deadline = CallContext.current().deadline;
         if (deadline != null && !deadline.disconnects && deadline.measureLeftMillis() < 0)
             throw new AttuneException(
                     ErrorCode.FAILED_PRECONDITION,

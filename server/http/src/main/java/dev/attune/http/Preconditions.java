@@ -52,12 +52,12 @@ public final class Preconditions {
      * @param current null if the thing does not exist
      */
     public static void require(@Nullable String current) {
-        Call.findRequest().filter(Preconditions::isDeclared).ifPresent(each -> require(each, current));
+        CallContext.findRequest().filter(Preconditions::isDeclared).ifPresent(each -> require(each, current));
     }
 
     /** Works like {@link #require(String)} for a route whose requests may name a release instead, which is checked elsewhere. */
     public static void requireIfNamed(String content) {
-        if (Call.findRequest().filter(Preconditions::namesContent).isPresent()) require(content);
+        if (CallContext.findRequest().filter(Preconditions::namesContent).isPresent()) require(content);
     }
 
     /** @param current null if the thing does not exist */

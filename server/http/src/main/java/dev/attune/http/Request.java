@@ -240,10 +240,10 @@ public final class Request {
 
     /** Runs a blocking step of this request on a worker thread. */
     public <T> CompletableFuture<T> onWorker(Supplier<T> step) {
-        return CompletableFuture.supplyAsync(() -> Call.run(this::setParts, () -> memory.run(step)), workers);
+        return CompletableFuture.supplyAsync(() -> CallContext.run(this::setParts, () -> memory.run(step)), workers);
     }
 
-    private void setParts(Call call) {
+    private void setParts(CallContext call) {
         call.request = this;
         call.warnings = warnings;
     }
@@ -273,7 +273,7 @@ public final class Request {
         return !warnings.listWrites().isEmpty();
     }
 
-    /** See {@link Call#findIdentity}. Without a request id, equal requests of one caller count as attempts of the same. */
+    /** See {@link CallContext#findIdentity}. Without a request id, equal requests of one caller count as attempts of the same. */
     String identify() {
         String attempt = header(RequestIdHeader.NAME)
                 .filter(id -> !id.isEmpty())

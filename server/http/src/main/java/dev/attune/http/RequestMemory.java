@@ -79,7 +79,7 @@ public final class RequestMemory {
     /** Runs a blocking step of the request on the calling thread, and then releases the request's memory. */
     public <T> T run(Supplier<T> step) {
         try {
-            T result = Call.run(call -> call.memory = this, step);
+            T result = CallContext.run(call -> call.memory = this, step);
             requireNotRefused();
             return result;
         } catch (RuntimeException e) {
@@ -93,7 +93,7 @@ public final class RequestMemory {
 
     /** Runs work that other requests may wait for, such as filling a shared cache. It is not counted, so it never waits for a permit. */
     public static <T> T runShared(Supplier<T> work) {
-        return current() == null ? work.get() : Call.run(call -> call.memory = null, work);
+        return current() == null ? work.get() : CallContext.run(call -> call.memory = null, work);
     }
 
     /**
@@ -207,6 +207,6 @@ public final class RequestMemory {
     }
 
     private static @Nullable RequestMemory current() {
-        return Call.current().memory;
+        return CallContext.current().memory;
     }
 }

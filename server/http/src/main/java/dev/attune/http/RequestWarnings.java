@@ -43,7 +43,7 @@ public final class RequestWarnings {
 
     /** Notes the number of a write that the request has stored. No attempt can take that back. */
     public static void addWrite(long number) {
-        RequestWarnings current = Call.current().warnings;
+        RequestWarnings current = CallContext.current().warnings;
         if (current != null) current.putWrite(number);
     }
 
@@ -56,7 +56,7 @@ public final class RequestWarnings {
     }
 
     private static void add(Entry entry) {
-        RequestWarnings current = Call.current().warnings;
+        RequestWarnings current = CallContext.current().warnings;
         if (current != null && !entry.message.isEmpty()) current.put(entry);
     }
 
@@ -67,7 +67,7 @@ public final class RequestWarnings {
 
     /** Returns the position of the next warning or note, for {@link #discardSince}. */
     public static int mark() {
-        RequestWarnings current = Call.current().warnings;
+        RequestWarnings current = CallContext.current().warnings;
         return current == null ? 0 : current.count();
     }
 
@@ -77,7 +77,7 @@ public final class RequestWarnings {
 
     /** Removes the warnings and notes of an attempt that is abandoned. */
     public static void discardSince(int mark) {
-        RequestWarnings current = Call.current().warnings;
+        RequestWarnings current = CallContext.current().warnings;
         if (current != null) current.retainFirst(mark);
     }
 
@@ -87,7 +87,7 @@ public final class RequestWarnings {
 
     /** Removes and returns the warnings of this thread's request, for a response that has them in its body. The notes stay. */
     public static List<CodedWarning> drain() {
-        RequestWarnings current = Call.current().warnings;
+        RequestWarnings current = CallContext.current().warnings;
         return current == null ? List.of() : current.removeWarnings();
     }
 
@@ -99,7 +99,7 @@ public final class RequestWarnings {
 
     /** Runs a step on this thread, and collects its warnings and notes here. */
     public <T> T collect(Supplier<T> step) {
-        return Call.run(call -> call.warnings = this, step);
+        return CallContext.run(call -> call.warnings = this, step);
     }
 
     /** Returns the warnings, grouped by code. */

@@ -44,11 +44,11 @@ public final class WorkerPool implements Executor, AutoCloseable {
 
     /** Runs a long wait, and lets another task work meanwhile. The task keeps its memory, so the caller must limit the number of such waits. */
     public static <T> T park(Supplier<T> wait) {
-        WorkerPool pool = Call.current().workers;
+        WorkerPool pool = CallContext.current().workers;
         if (pool == null) return wait.get();
         pool.leave();
         try {
-            return Call.run(parked -> parked.workers = null, wait);
+            return CallContext.run(parked -> parked.workers = null, wait);
         } finally {
             pool.active.incrementAndGet();
             pool.places.takeAtOnce();
@@ -88,7 +88,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
     private void work(Runnable task) {
         places.acquireUninterruptibly();
         try {
-            Call.run(call -> call.workers = this, () -> {
+            CallContext.run(call -> call.workers = this, () -> {
                 task.run();
                 return true;
             });

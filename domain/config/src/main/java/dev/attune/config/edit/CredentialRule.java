@@ -151,13 +151,21 @@ public final class CredentialRule {
 
     private static boolean hasForm(String value) {
         if (value.length() < RANDOM_LENGTH_MIN) return false;
-        Matcher issued = ISSUED.matcher(value);
         return hasPrivateKey(value)
-                || (issued.matches() && isRandom(issued.group(1)))
+                || isIssued(value)
                 || (value.indexOf('@') > 0
                         && URL_PASSWORD.matcher(value).results().anyMatch(each -> isLiteral(each.group(1))))
                 || (hasStem(value)
                         && PARAMETER.matcher(value).results().anyMatch(each -> hasName(each.group(1), each.group(2))));
+    }
+
+    /** A random text has a digit or is a UUID, so most values need no pattern. */
+    private static boolean isIssued(String value) {
+        int at = 0;
+        while (at < value.length() && value.charAt(at) != '-' && !Character.isDigit(value.charAt(at))) at++;
+        if (at == value.length()) return false;
+        Matcher issued = ISSUED.matcher(value);
+        return issued.matches() && isRandom(issued.group(1));
     }
 
     private static boolean hasName(String key, String value) {

@@ -64,7 +64,7 @@ public record FleetTally(Map<String, Integer> agreed, List<Response> others, int
 
     /** Returns whether one of the {@link #others} is in this state. */
     public boolean has(State state) {
-        return select(state::equals).findAny().isPresent();
+        return !others.isEmpty() && select(state::equals).findAny().isPresent();
     }
 
     /** Returns the applications of the {@link #others} in these states, as a new set. */
@@ -107,7 +107,9 @@ public record FleetTally(Map<String, Integer> agreed, List<Response> others, int
 
     /** Says how many instances have applied the write. */
     public String describeApplied() {
-        long delivered = others.stream().filter(Response::isOnlyDelivered).count();
+        long delivered = others.isEmpty()
+                ? 0
+                : others.stream().filter(Response::isOnlyDelivered).count();
         if (delivered > 0 && countAgreed() == 0)
             return "delivered to " + delivered + " of " + countAll() + " instances, but not confirmed";
         return "applied on " + countAgreed() + " of " + countAll() + " instances"
@@ -117,6 +119,7 @@ public record FleetTally(Map<String, Integer> agreed, List<Response> others, int
 
     /** Names the instances of these applications that have not responded. */
     public Optional<String> describeSilence(Predicate<String> applications) {
+        if (others.isEmpty()) return Optional.empty();
         return join(select(State::hasNotResponded).filter(each -> applications.test(each.application())))
                 .map(names -> "no response from " + names);
     }

@@ -5,14 +5,15 @@ import dev.attune.http.memory.SlicedWriter;
 import dev.attune.http.memory.StalledClientMonitor;
 import dev.attune.model.session.FrameBatch;
 import dev.attune.model.session.SessionProtocol;
-import dev.attune.model.wire.Encoder;
-import io.netty.buffer.Unpooled;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.WebSocketFrame;
-import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.core.internal.http.WebSocketInternal;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class FrameOutbox {
     private final ServerWebSocket socket;
+    private final ChannelHandlerContext channel;
     private final Context loop;
     private final Runnable drained;
     private final MemoryPool memory;
@@ -43,16 +45,20 @@ final class FrameOutbox {
         this.metrics = metrics;
         this.memory = memory;
         this.socket = socket;
+        this.channel = ((WebSocketInternal) socket).channelHandlerContext();
         this.loop = loop;
         this.drained = drained;
-        this.stalls = StalledClientMonitor.forConnection(
-                memory, ((WebSocketInternal) socket).channelHandlerContext().channel(), waitingBytes::get);
+        this.stalls = StalledClientMonitor.forConnection(memory, channel.channel(), waitingBytes::get);
     }
 
     /** Head and body of one frame; the body may be shared with other clients. */
     private record Item(byte[] head, byte[] body, Runnable release) {
         int size() {
             return head.length + body.length;
+        }
+
+        void appendTo(ByteBuf message) {
+            message.writeBytes(FrameBatch.toPrefix(size())).writeBytes(head).writeBytes(body);
         }
     }
 
@@ -98,6 +104,7 @@ final class FrameOutbox {
 
     /** Runs on the event loop. The thread that set {@link #scheduled} has the only write until the flag is cleared. */
     private void write() {
+        if (socket.isClosed()) close();
         Item first = queue.poll();
         if (first == null) {
             scheduled.set(false);
@@ -122,28 +129,28 @@ final class FrameOutbox {
 
     /** Adds queued frames to the one in {@code items} while they fit, and writes all as one message. */
     private Future<Void> writeBatch(List<Item> items) {
-        Encoder message =
-                new Encoder((int) Math.min(waitingBytes.get() * 9 / 8 + 8, SessionProtocol.BATCH_BYTES_TARGET));
-        FrameBatch.append(message, items.get(0).head, items.get(0).body);
+        // The socket would copy a message from the heap into such a buffer.
+        ByteBuf message = channel.alloc()
+                .ioBuffer((int) Math.min(waitingBytes.get() * 9 / 8 + 8, SessionProtocol.BATCH_BYTES_TARGET));
+        items.getFirst().appendTo(message);
         for (Item next = queue.peek();
-                next != null && message.size() + next.size() <= SessionProtocol.BATCH_BYTES_TARGET;
+                next != null && message.readableBytes() + next.size() <= SessionProtocol.BATCH_BYTES_TARGET;
                 next = queue.peek()) {
             // Another thread may close the session and empty the queue.
             Item item = queue.poll();
             if (item == null) break;
             items.add(item);
-            FrameBatch.append(message, item.head, item.body);
+            item.appendTo(message);
         }
-        return socket.writeBinaryMessage(BufferInternal.buffer(Unpooled.wrappedBuffer(message.toBuffer())));
+        Promise<Void> written = Promise.promise();
+        channel.writeAndFlush(new BinaryWebSocketFrame(message)).addListener(sentOrLost -> written.complete());
+        return written.future();
     }
 
     /** Writes a large frame without copying its body, which other sessions may share. */
     private Future<Void> writeInFragments(Item item) {
-        byte[] start = new Encoder()
-                .varint(item.size())
-                .raw(item.head, 0, item.head.length)
-                .toArray();
-        return socket.writeFrame(WebSocketFrame.binaryFrame(Buffer.buffer(start), false))
+        Buffer start = Buffer.buffer(FrameBatch.toPrefix(item.size())).appendBytes(item.head);
+        return socket.writeFrame(WebSocketFrame.binaryFrame(start, false))
                 .compose(begun -> SlicedWriter.write(
                         item.body,
                         stalls,

@@ -35,7 +35,8 @@ public final class NodeThreads implements AutoCloseable {
         backups = Executors.newSingleThreadScheduledExecutor(factory("attune-backup-" + node));
         watchdog = Executors.newSingleThreadScheduledExecutor(factory("attune-watchdog-" + node));
         CarrierGuard carriers = new CarrierGuard();
-        var unused = watchdog.scheduleWithFixedDelay(carriers::check, CarrierGuard.PERIOD_MILLIS, CarrierGuard.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        var unused = watchdog.scheduleWithFixedDelay(
+                carriers::check, CarrierGuard.PERIOD_MILLIS, CarrierGuard.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
         requests = new WorkerPool("attune-call-" + node, WorkerPool.REQUEST_THREADS);
         background = new WorkerPool("attune-task-" + node, BACKGROUND_THREADS);
         Runtime jvm = Runtime.getRuntime();

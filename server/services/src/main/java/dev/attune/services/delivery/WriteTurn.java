@@ -3,7 +3,7 @@ package dev.attune.services.delivery;
 import dev.attune.api.rollouts.ProtectedWrites;
 import dev.attune.config.layers.KeySet;
 import dev.attune.config.release.RolloutLock;
-import dev.attune.http.Call;
+import dev.attune.http.CallContext;
 import dev.attune.http.WriteQueuedException;
 import dev.attune.model.AttuneException;
 import dev.attune.model.Bytes;
@@ -95,7 +95,7 @@ final class WriteTurn {
 
     /** A scheduled change has no request. */
     private Bytes toKey() {
-        String id = Call.findIdentity()
+        String id = CallContext.findIdentity()
                 .orElseGet(() -> Digests.sha256(
                         Bytes.utf8(order.change() + " " + plan.metadata().author() + " " + listFileNames())));
         return WriteQueue.toKey(plan.environment(), id);
@@ -111,7 +111,7 @@ final class WriteTurn {
     }
 
     private boolean isScheduled() {
-        return !order.change().isEmpty() && Call.findIdentity().isEmpty();
+        return !order.change().isEmpty() && CallContext.findIdentity().isEmpty();
     }
 
     boolean isBlockedOrQueued() {

@@ -1,7 +1,7 @@
 package dev.attune.services.delivery;
 
 import dev.attune.config.instance.InstanceScope;
-import dev.attune.http.Call;
+import dev.attune.http.CallContext;
 import dev.attune.http.memory.MemoryBudget;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -103,7 +103,7 @@ public final class SteppedProtection implements InstanceDelivery {
         try {
             return step.get();
         } catch (AttuneException e) {
-            if (e.code() != ErrorCode.OVERLOADED || Call.findIdentity().isEmpty()) throw e;
+            if (e.code() != ErrorCode.OVERLOADED || CallContext.findIdentity().isEmpty()) throw e;
             throw new AttuneException(ErrorCode.FAILED_PRECONDITION, String.valueOf(e.getMessage()), e);
         }
     }

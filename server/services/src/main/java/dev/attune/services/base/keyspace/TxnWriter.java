@@ -1,7 +1,7 @@
 package dev.attune.services.base.keyspace;
 
 import dev.attune.config.audit.AuditRecord;
-import dev.attune.http.Call;
+import dev.attune.http.CallContext;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.AttuneException;
 import dev.attune.model.ErrorCode;
@@ -55,7 +55,7 @@ public final class TxnWriter {
     static CommandResult write(Keyspace keyspace, Operation.Txn txn) {
         String record = AuditRecord.findWrite(txn.then()).orElse(null);
         if (record == null) return submit(keyspace, txn);
-        Operation.Put marker = Call.findRequest()
+        Operation.Put marker = CallContext.findRequest()
                 .filter(request -> !request.hasStoredWrite())
                 .flatMap(request -> RequestMarker.plan(request, record))
                 .orElse(null);

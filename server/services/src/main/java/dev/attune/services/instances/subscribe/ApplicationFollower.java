@@ -13,6 +13,7 @@ import dev.attune.model.config.FlagSources;
 import dev.attune.model.config.InstanceSpec;
 import dev.attune.model.kv.Event;
 import dev.attune.model.kv.KeyRange;
+import dev.attune.model.kv.KeyValue;
 import dev.attune.services.base.concurrent.OrderedExecutor;
 import dev.attune.services.base.keyspace.Keyspace;
 import dev.attune.services.base.keyspace.KeyspaceClient;
@@ -24,6 +25,7 @@ import dev.attune.services.instances.subscribe.cache.Loaded;
 import dev.attune.store.WatchEvents;
 import dev.attune.store.WatchMessage;
 import dev.attune.store.WatchSpec;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -93,6 +95,9 @@ final class ApplicationFollower {
     /** Changed files that the views have not been notified of, all after {@link #notifiedRevision}. */
     private final Set<String> pendingFiles = new LinkedHashSet<>();
 
+    /** The write that was last put to the vote, whose parsed releases serve again when it is stored. */
+    private WeakReference<ProposedWrite> lastProposal = new WeakReference<>(null);
+
     private long notifiedRevision;
     private long lastRound = System.nanoTime() - PAUSE_NANOS_MAX;
     private boolean pausing;
@@ -137,7 +142,8 @@ final class ApplicationFollower {
     }
 
     /** See {@link RecentUpdates#find}. Callable from any thread. */
-    @Nullable SharedUpdate findRecent(ViewKey view, InstanceSpec instance) {
+    @Nullable
+    SharedUpdate findRecent(ViewKey view, InstanceSpec instance) {
         return recent.find(view, instance);
     }
 
@@ -218,6 +224,7 @@ final class ApplicationFollower {
     private boolean send(View view, Subscriber subscriber, OwedDirective due) {
         ProposedWrite proposal = due.proposal();
         if (proposal == null) return view.sendStored(state, subscriber, due);
+        if (!lastProposal.refersTo(proposal)) lastProposal = new WeakReference<>(proposal);
         ProposedFiles files = new ProposedFiles(proposal, state, reader, applications);
         Set<String> imported = files.listImports();
         if (!applications.containsAll(imported)) {
@@ -427,7 +434,7 @@ final class ApplicationFollower {
 
     private void apply(WatchEvents events) {
         long before = state.revision();
-        Map<Coordinate, Map<Long, StoredRelease>> released = new HashMap<>();
+        Map<Coordinate, Map<Long, KeyValue>> released = new HashMap<>();
         List<Map.Entry<Coordinate, Event>> pointers = new ArrayList<>();
         for (Event event : events.events()) {
             FileKeys.Address address = FileKeys.parse(event.keyValue().key());
@@ -435,7 +442,7 @@ final class ApplicationFollower {
             if (address.isPointer()) pointers.add(Map.entry(address.file(), event));
             else if (!event.isDelete())
                 released.computeIfAbsent(address.file(), file -> new HashMap<>())
-                        .put(address.release(), StoredRelease.decode(event.keyValue()));
+                        .put(address.release(), event.keyValue());
         }
         long lock = 0;
         Set<String> changed = new LinkedHashSet<>();
@@ -510,9 +517,14 @@ final class ApplicationFollower {
     }
 
     private Optional<ApplicationState.Entry> parseEntry(
-            Coordinate file, Pointer pointer, Map<Long, StoredRelease> releases) {
+            Coordinate file, Pointer pointer, Map<Long, KeyValue> releases) {
         Map<Long, Loaded> parsed = new HashMap<>();
-        releases.forEach((number, release) -> parsed.put(number, reader.parse(file, pointer, release)));
+        Optional<ProposedWrite> proposal = Optional.ofNullable(lastProposal.get());
+        releases.forEach((number, stored) -> parsed.put(
+                number,
+                proposal.flatMap(voted -> voted.findParsed(file, number, stored))
+                        .map(known -> reader.adopt(file, pointer, known))
+                        .orElseGet(() -> reader.parse(file, pointer, StoredRelease.decode(stored)))));
         return entry(file, pointer, parsed);
     }
 

@@ -176,6 +176,12 @@ final class ApplicationReader {
         return parse(file, pointer, stored, () -> reread(file, pointer, number));
     }
 
+    /** Caches a release that a vote has parsed already. */
+    Loaded adopt(Coordinate file, Pointer pointer, ParsedRelease proposed) {
+        long number = proposed.content().release();
+        return new Loaded(proposed.atRevision(pointer.revision()), cache, () -> reread(file, pointer, number));
+    }
+
     /** @param reload parses the release again after an eviction */
     Loaded parse(Coordinate file, Pointer pointer, StoredRelease stored, Supplier<ParsedRelease> reload) {
         Bytes content = stored.release().text();

@@ -32,14 +32,20 @@ public final class ProposedWrite {
     private final Map<Coordinate, Pointer> pointers = new LinkedHashMap<>();
     private final Map<Coordinate, Pointer> canaries = new HashMap<>();
     private final Map<ApplicationState.Held, StoredRelease> releases = new HashMap<>();
+    private final Map<ApplicationState.Held, Bytes> encoded = new HashMap<>();
     private final Map<ApplicationState.Held, Loaded> parsed = new ConcurrentHashMap<>();
 
     private ProposedWrite(List<KeyValue> writes) {
         this.writes = writes;
         for (KeyValue each : writes) {
             FileKeys.Address address = FileKeys.parse(each.key());
-            if (address.isPointer()) pointers.put(address.file(), Pointer.decode(each));
-            else releases.put(new ApplicationState.Held(address.file(), address.release()), StoredRelease.decode(each));
+            if (address.isPointer()) {
+                pointers.put(address.file(), Pointer.decode(each));
+            } else {
+                ApplicationState.Held release = new ApplicationState.Held(address.file(), address.release());
+                releases.put(release, StoredRelease.decode(each));
+                encoded.put(release, each.value());
+            }
         }
         pointers.forEach((file, pointer) -> {
             if (!pointer.gray().isEmpty()) canaries.put(file, pointer);
@@ -113,8 +119,17 @@ public final class ProposedWrite {
         return pointers;
     }
 
+    /** Returns what the vote has parsed of a stored release; empty if another write has stored it. */
+    Optional<ParsedRelease> findParsed(Coordinate file, long number, KeyValue stored) {
+        ApplicationState.Held release = new ApplicationState.Held(file, number);
+        return Optional.ofNullable(parsed.get(release))
+                .filter(_ -> stored.value().equals(encoded.get(release)))
+                .map(Loaded::findParsed);
+    }
+
     /** Returns a release of a file; null unless the write creates it. */
-    @Nullable Loaded load(Coordinate file, long number, ApplicationReader reader) {
+    @Nullable
+    Loaded load(Coordinate file, long number, ApplicationReader reader) {
         ApplicationState.Held release = new ApplicationState.Held(file, number);
         StoredRelease stored = releases.get(release);
         Pointer pointer = pointers.get(file);

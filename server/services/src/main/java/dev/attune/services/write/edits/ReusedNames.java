@@ -4,7 +4,7 @@ import dev.attune.access.Permission;
 import dev.attune.api.warnings.WarningCode;
 import dev.attune.config.release.FileKeys;
 import dev.attune.http.Accidents;
-import dev.attune.http.Call;
+import dev.attune.http.CallContext;
 import dev.attune.http.RequestWarnings;
 import dev.attune.model.Bytes;
 import dev.attune.model.config.Coordinate;
@@ -87,7 +87,7 @@ public final class ReusedNames {
 
     /** Returns whether the caller is the pipeline that deleted a name. An administrator token counts as one only while it applies a source. */
     private static boolean isOwnDeletion(CatalogEntry entry) {
-        boolean applies = Call.findRequest()
+        boolean applies = CallContext.findRequest()
                 .filter(request -> request.route().path().contains("{source}"))
                 .isPresent();
         return Accidents.findCaller()

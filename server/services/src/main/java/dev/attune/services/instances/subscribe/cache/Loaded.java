@@ -41,6 +41,11 @@ public final class Loaded {
         return parsed;
     }
 
+    /** Returns the parsed form if it is in the cache. */
+    public @Nullable ParsedRelease findParsed() {
+        return slot.get();
+    }
+
     public List<FileName> imports() {
         return imports;
     }

@@ -146,6 +146,19 @@ public record ParsedRelease(
         }
     }
 
+    /** Returns the same release for another revision of its pointer. */
+    public ParsedRelease atRevision(long revision) {
+        FileContent moved = new FileContent(
+                content.file(),
+                content.cluster(),
+                content.release(),
+                revision,
+                content.sha256(),
+                content.text(),
+                content.keys());
+        return new ParsedRelease(moved, layer, written, merged, withheld, absent);
+    }
+
     /** Returns whether a value needs resolving, and may therefore depend on the reader's other files. */
     boolean refers() {
         return layer != null && !layer.keys().values().stream().allMatch(Placeholders::isPlain);

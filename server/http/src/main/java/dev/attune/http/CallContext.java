@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * deadline, and finds them here instead of in its parameters. A background task has few of the parts, and an event loop has none. A call
  * does not change while a step runs in it.
  */
-public final class Call {
-    private static final ScopedValue<Call> CURRENT = ScopedValue.newInstance();
-    private static final Call NONE = new Call();
+public final class CallContext {
+    private static final ScopedValue<CallContext> CURRENT = ScopedValue.newInstance();
+    private static final CallContext NONE = new CallContext();
 
     /** The pool in which the call holds a place; null while it is parked. */
     @Nullable
@@ -32,7 +32,7 @@ public final class Call {
 
     Accidents.@Nullable ProtocolWrite protocolWrite;
 
-    private Call() {}
+    private CallContext() {}
 
     /** Returns the HTTP request; empty in a background task and in the calls of other protocols. */
     public static Optional<Request> findRequest() {
@@ -44,14 +44,14 @@ public final class Call {
         return findRequest().map(Request::identify);
     }
 
-    static Call current() {
+    static CallContext current() {
         return CURRENT.orElse(NONE);
     }
 
     /** Runs a step in a copy of the current call, whose parts are set first. */
-    static <T> T run(Consumer<Call> setParts, Supplier<T> step) {
-        Call outer = current();
-        Call inner = new Call();
+    static <T> T run(Consumer<CallContext> setParts, Supplier<T> step) {
+        CallContext outer = current();
+        CallContext inner = new CallContext();
         inner.workers = outer.workers;
         inner.request = outer.request;
         inner.memory = outer.memory;

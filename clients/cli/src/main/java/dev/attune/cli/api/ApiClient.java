@@ -104,7 +104,7 @@ public final class ApiClient {
 
     private static HttpClient createHttpClient(Connection connection) {
         // Connecting must time out before the request does, because only then is it known that nothing was sent.
-        Duration share = connection.timeout().multipliedBy(9).dividedBy(10);
+        Duration share = scale(connection.timeout(), 0.9);
         Duration connectTimeout = share.compareTo(CONNECT_TIMEOUT) < 0 ? share : CONNECT_TIMEOUT;
         HttpClient.Builder client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout);
@@ -113,6 +113,11 @@ public final class ApiClient {
         else if (connection.endpoints().stream().allMatch(each -> "http".equals(each.getScheme())))
             NoTls.configure(client);
         return client.build();
+    }
+
+    /** Avoids {@link Duration#multipliedBy}, which initializes {@code BigDecimal}. That takes a tenth of a short command's time. */
+    private static Duration scale(Duration duration, double factor) {
+        return Duration.ofMillis(Math.round(duration.toMillis() * factor));
     }
 
     /** Makes this client try each endpoint only once, for requests that a command can do without. */
@@ -430,7 +435,7 @@ public final class ApiClient {
         if (!acceptedCodes.isEmpty()) builder.header(CodedWarning.ACCEPT_HEADER, String.join(",", acceptedCodes));
         boolean slow =
                 request.path().isBulk() || (requestId != null && request.path().isVotedOn());
-        if (!request.streaming()) builder.timeout(connection.timeout().multipliedBy(slow ? BULK_TIMEOUT_FACTOR : 1));
+        if (!request.streaming()) builder.timeout(scale(connection.timeout(), slow ? BULK_TIMEOUT_FACTOR : 1));
         String token = connection.readToken();
         if (token != null) builder.header("Authorization", "Bearer " + token);
         return builder.build();

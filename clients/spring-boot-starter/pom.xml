@@ -85,6 +85,8 @@
         <configuration>
           <annotationProcessorPaths combine.children="append">
             <path><groupId>org.springframework.boot</groupId><artifactId>spring-boot-configuration-processor</artifactId><version>${spring-boot.version}</version></path>
+            <!-- Lets Spring Boot leave out the auto-configurations of absent libraries without reading their classes. -->
+            <path><groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure-processor</artifactId><version>${spring-boot.version}</version></path>
           </annotationProcessorPaths>
         </configuration>
       </plugin>

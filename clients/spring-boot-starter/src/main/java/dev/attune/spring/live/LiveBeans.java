@@ -91,9 +91,9 @@ public final class LiveBeans implements BeanFactoryPostProcessor, PriorityOrdere
     }
 
     static boolean isApplicationProperties(Class<?> type) {
-        return MergedAnnotations.from(type, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
-                        .isPresent(ConfigurationProperties.class)
-                && !SpringClasses.includes(type.getName());
+        return !SpringClasses.includes(type.getName())
+                && MergedAnnotations.from(type, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+                        .isPresent(ConfigurationProperties.class);
     }
 
     private Live<Object> createHandle(ConfigurableListableBeanFactory factory, String name) {

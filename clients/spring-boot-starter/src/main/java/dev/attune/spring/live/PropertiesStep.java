@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -30,6 +31,7 @@ import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.ResolvableType;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Validates a release against all properties beans, and updates those whose keys it changes. */
 final class PropertiesStep implements ReleaseStep {
@@ -41,7 +43,7 @@ final class PropertiesStep implements ReleaseStep {
     private final AttuneProperties.Live settings;
     private final ReleaseBinder binder;
     private final BeanUsage usage;
-    private final StartupRules startupRules;
+    private final Supplier<StartupRules> startupRules;
     private final AutowireCapableBeanFactory factory;
     private final Predicate<String> turnedOff;
 
@@ -59,7 +61,7 @@ final class PropertiesStep implements ReleaseStep {
         this.recorder = recorder;
         this.settings = settings;
         this.binder = new ReleaseBinder(context);
-        this.startupRules = new StartupRules(context, registry.reads(), metadata);
+        this.startupRules = SingletonSupplier.of(() -> new StartupRules(context, registry.reads(), metadata));
         this.factory = context.getBeanFactory();
         this.usage = new BeanUsage(context.getBeanFactory());
     }
@@ -84,7 +86,7 @@ final class PropertiesStep implements ReleaseStep {
             if (!turnedOff.test(bean.name())) checker.check();
             boundKeys.addAll(checker.findBoundKeys());
         }
-        startupRules.check(diff, boundKeys);
+        startupRules.get().check(diff, boundKeys);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -39,25 +40,37 @@ public record AttuneProperties(
         @DefaultValue Instance instance,
         @DefaultValue Start start,
         @DefaultValue Live live) {
-    /** Binds the properties. {@code attune.instance.data-center} is used unless {@code data-centre} is set. */
+    /** Binds key by key, like {@link ImportSettings#bind}. {@code attune.instance.data-center} is used unless {@code data-centre} is set. */
     static AttuneProperties bind(Binder binder) {
-        AttuneProperties bound = binder.bindOrCreate("attune", AttuneProperties.class);
-        Instance given = bound.instance;
-        String dataCenter = given.dataCentre.isEmpty()
-                ? binder.bind("attune.instance.data-center", String.class).orElse("")
-                : given.dataCentre;
-        Instance instance = new Instance(given.id, given.cluster, dataCenter, given.ip, given.labels);
+        String dataCentre =
+                binder.bind("attune.instance.data-centre", String.class).orElse("");
         return new AttuneProperties(
-                binder.bind("attune.enabled", Boolean.class).orElseGet(() -> !Launch.isSpringTest()),
-                bound.endpoints,
-                bound.token,
-                bound.tokenFile,
-                bound.caFile,
-                bound.environment,
-                bound.application,
-                instance,
-                bound.start,
-                bound.live);
+                binder.bind("attune.enabled", boolean.class).orElseGet(() -> !Launch.isSpringTest()),
+                binder.bind("attune.endpoints", Bindable.listOf(String.class)).orElse(List.of("127.0.0.1:7420")),
+                binder.bind("attune.token", String.class).orElse(null),
+                binder.bind("attune.token-file", Path.class).orElse(null),
+                binder.bind("attune.ca-file", Path.class).orElse(null),
+                binder.bind("attune.environment", String.class).orElse(null),
+                binder.bind("attune.application", String.class).orElse(null),
+                new Instance(
+                        binder.bind("attune.instance.id", String.class).orElse(null),
+                        binder.bind("attune.instance.cluster", String.class).orElse(Coordinate.DEFAULT_CLUSTER),
+                        dataCentre.isEmpty()
+                                ? binder.bind("attune.instance.data-center", String.class)
+                                        .orElse("")
+                                : dataCentre,
+                        binder.bind("attune.instance.ip", String.class).orElse(""),
+                        binder.bind("attune.instance.labels", Bindable.mapOf(String.class, String.class))
+                                .orElse(Map.of())),
+                new Start(
+                        binder.bind("attune.start.timeout", Duration.class).orElse(Duration.ofSeconds(5)),
+                        binder.bind("attune.start.local-copies", boolean.class).orElse(true),
+                        binder.bind("attune.start.directory", Path.class).orElse(null)),
+                new Live(
+                        binder.bind("attune.live.values", boolean.class).orElse(true),
+                        binder.bind("attune.live.properties", boolean.class).orElse(true),
+                        binder.bind("attune.live.excluded", Bindable.listOf(String.class))
+                                .orElse(List.of())));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.attune.spring.source;
 
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,11 +18,16 @@ record ImportSettings(
     // The provider needs a version of OpenFeature that has this class.
     private static final String OPENFEATURE = "dev.openfeature.sdk.Awaitable";
 
+    /** Binds key by key, because Spring's binding of whole records would be a fifth of the starter's work at startup. */
     static ImportSettings bind(Binder binder) {
         return new ImportSettings(
                 AttuneProperties.bind(binder),
-                binder.bindOrCreate("attune.signals", AttuneSignalProperties.class),
-                binder.bindOrCreate("attune.restart", AttuneRestartProperties.class),
+                new AttuneSignalProperties(
+                        binder.bind("attune.signals.interval", Duration.class).orElse(Duration.ofSeconds(10))),
+                new AttuneRestartProperties(
+                        binder.bind("attune.restart.enabled", boolean.class).orElse(false),
+                        binder.bind("attune.restart.drain", Duration.class).orElse(Duration.ofSeconds(10)),
+                        binder.bind("attune.restart.min-uptime", Duration.class).orElse(Duration.ofSeconds(10))),
                 binder.bind("attune.observer", Boolean.class)
                         // A process at a breakpoint would delay every write.
                         .orElseGet(() -> Launch.isDebugged() && !Launch.isSpringTest()),

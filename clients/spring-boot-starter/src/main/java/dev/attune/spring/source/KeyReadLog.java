@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.util.ClassUtils;
 
 /**
  * Records who looks up which key in the imported files, including keys that are not set. This decides which beans a
@@ -33,6 +34,8 @@ public final class KeyReadLog {
     private final ThreadLocal<@Nullable Deque<KeyReader>> stack = new ThreadLocal<>();
 
     private final List<Consumer<String>> observers = new CopyOnWriteArrayList<>();
+    private final boolean hasSpringCloud =
+            ClassUtils.isPresent("org.springframework.cloud.bootstrap.BootstrapConfiguration", null);
     private volatile KeyReader fallback = KeyReader.EARLY;
     private volatile Predicate<String> inCreation = bean -> false;
 
@@ -125,8 +128,8 @@ public final class KeyReadLog {
     }
 
     /** Spring Cloud reads every key at startup, only to find the encrypted values. */
-    private static boolean isDecrypting() {
-        return isCalledFrom("org.springframework.cloud.bootstrap.encrypt.");
+    private boolean isDecrypting() {
+        return hasSpringCloud && isCalledFrom("org.springframework.cloud.bootstrap.encrypt.");
     }
 
     /** These endpoints read every key, only to show or compare the values. */

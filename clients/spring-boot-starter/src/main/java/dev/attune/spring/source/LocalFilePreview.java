@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.boot.context.config.ConfigDataLocation;
+import org.springframework.boot.context.config.ConfigDataNotFoundAction;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -41,7 +42,8 @@ final class LocalFilePreview {
         listSources(initial).forEach(environment.getPropertySources()::addLast);
         environment
                 .getPropertySources()
-                .addFirst(new MapPropertySource(MARKER, Map.of("spring.config.on-not-found", "ignore")));
+                .addFirst(new MapPropertySource(
+                        MARKER, Map.of("spring.config.on-not-found", ConfigDataNotFoundAction.IGNORE)));
         try {
             ConfigurationPropertySources.attach(environment);
             if (!profiles.isEmpty()) environment.setActiveProfiles(profiles.toArray(String[]::new));

@@ -67,7 +67,10 @@ public record Layers(Function<String, @Nullable String> over, Map<String, String
         Map<String, String> keys = new LinkedHashMap<>(all.keys());
         keys.replaceAll((key, value) -> {
             String wins = over.apply(key);
-            return wins == null ? placeholders.resolve(value).text() : wins;
+            if (wins != null) return wins;
+            return Placeholders.isPlain(value)
+                    ? value
+                    : placeholders.resolve(value).text();
         });
         return new Seen(keys, placeholders);
     }

@@ -30,11 +30,13 @@ public final class NearestKey {
 
     private final String key;
     private final List<String> segments;
+    private final List<String> words;
     private final boolean hasKnownRoot;
 
     private NearestKey(String key, Collection<String> known) {
         this.key = key;
         this.segments = splitSegments(key);
+        this.words = splitWords(key);
         String root = key.substring(0, key.indexOf('.') + 1);
         this.hasKnownRoot = known.stream().anyMatch(each -> each.startsWith(root));
     }
@@ -89,7 +91,7 @@ public final class NearestKey {
             if (typos <= allowed)
                 return mine.replaceAll("\\d", "").equals(theirs.replaceAll("\\d", "")) ? UNRELATED : typos;
         }
-        return head == 0 ? UNRELATED : compareWords(splitWords(key), splitWords(candidate));
+        return head == 0 ? UNRELATED : compareWords(words, splitWords(candidate));
     }
 
     private static int compareWords(List<String> mine, List<String> theirs) {
@@ -107,21 +109,24 @@ public final class NearestKey {
 
     /** Returns the edit distance, in which swapping two adjacent characters is one edit. */
     private static int countTypos(String one, String other) {
-        int[][] edits = new int[one.length() + 1][other.length() + 1];
-        for (int i = 0; i <= one.length(); i++) edits[i][0] = i;
-        for (int j = 0; j <= other.length(); j++) edits[0][j] = j;
+        // A row depends only on the two before it.
+        int[][] rows = new int[3][other.length() + 1];
+        for (int j = 0; j <= other.length(); j++) rows[0][j] = j;
         for (int i = 1; i <= one.length(); i++) {
+            int[] row = rows[i % 3];
+            int[] above = rows[(i - 1) % 3];
+            row[0] = i;
             for (int j = 1; j <= other.length(); j++) {
-                int replaced = edits[i - 1][j - 1] + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
-                edits[i][j] = Math.min(replaced, Math.min(edits[i - 1][j], edits[i][j - 1]) + 1);
+                int replaced = above[j - 1] + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
+                row[j] = Math.min(replaced, Math.min(above[j], row[j - 1]) + 1);
                 if (i > 1
                         && j > 1
                         && one.charAt(i - 1) == other.charAt(j - 2)
                         && one.charAt(i - 2) == other.charAt(j - 1))
-                    edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
+                    row[j] = Math.min(row[j], rows[(i - 2) % 3][j - 2] + 1);
             }
         }
-        return edits[one.length()][other.length()];
+        return rows[one.length() % 3][other.length()];
     }
 
     private static List<String> splitSegments(String name) {

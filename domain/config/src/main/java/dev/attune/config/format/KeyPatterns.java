@@ -3,6 +3,7 @@ package dev.attune.config.format;
 import dev.attune.model.config.KeyPath;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /** Selects keys. A pattern matches a key and all keys below it, and {@code *} stands for any characters. */
 public record KeyPatterns(List<String> patterns) {
@@ -46,7 +47,16 @@ public record KeyPatterns(List<String> patterns) {
     /** Returns whether one pattern matches a key. Each literal piece matches at its first occurrence, so both lengths limit the work. */
     public static boolean matches(String pattern, String key) {
         if (pattern.indexOf('*') < 0) return key.startsWith(pattern) && endsSegment(key, pattern.length());
+        return matches(pattern.split("\\*", -1), key);
+    }
+
+    /** Works like {@link #matches(String, String)}, and splits the pattern only once. */
+    public static Predicate<String> compile(String pattern) {
         String[] pieces = pattern.split("\\*", -1);
+        return key -> matches(pieces, key);
+    }
+
+    private static boolean matches(String[] pieces, String key) {
         if (!key.startsWith(pieces[0])) return false;
         int at = pieces[0].length();
         for (int i = 1; i < pieces.length; i++) {

@@ -3,10 +3,13 @@ package dev.attune.e2e.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares what the node allocates for a job at two sizes, or for two jobs. That hardly depends on the machine. */
 final class GrowthCostTest extends VotingFixture {
@@ -73,6 +76,28 @@ final class GrowthCostTest extends VotingFixture {
         long many = measureRollbackAfter(300);
 
         assertThat((double) many / few).isLessThan(2);
+    }
+
+    /** The files must be parsed for the second case, because they have all its words. The search for a suggestion is still made for each key, in its own environment. */
+    @ParameterizedTest
+    @CsvSource({"absent.name, message%d000.checkout, 3", "*.message0.value, *.message%d.value, 1.2"})
+    void environmentKeysThatMatchNothing_shareOnePassOverTheOtherEnvironments(String first, String more, double max) {
+        String application = "/a" + first.length();
+        for (int i = 0; i < 24; i++) put("rules" + i + application + "/app.yaml", listYaml(600, "value" + i));
+        List<String> eight = IntStream.range(0, 8)
+                .mapToObj(i -> i == 0 ? first : more.formatted(i))
+                .toList();
+
+        long one = measureRules("rules0" + application, List.of(first));
+
+        assertThat((double) measureRules("rules0" + application, eight) / one).isLessThan(max);
+    }
+
+    private long measureRules(String application, List<String> keys) {
+        ok("file settings " + application + "/app.yaml --environment-key " + String.join(" --environment-key ", keys));
+        Runnable list = () -> assertThat(ok("application rules " + application)).contains(keys);
+        list.run();
+        return NodeAllocations.measure(list);
     }
 
     private long measureRollbackAfter(int writes) throws Exception {

@@ -51,6 +51,17 @@ final class SharedRulesTest extends SharedNodeFixture {
                 .hasSize(covered);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"db2.hosts[1].ipv6", "db*.hosts", "*2.hosts"})
+    void environmentKeyWithDigits_coversTheKeyOfAnotherEnvironment(String pattern) {
+        String application = "/of-" + live;
+        put(live + application + "/a.yaml", "x: 1");
+        put("source" + application + "/a.yaml", "db-2: {hosts: [a, {ipV6: b}]}");
+        ok("file settings " + live + application + "/a.yaml --environment-key " + pattern);
+
+        assertThat(ok("application rules " + live + application)).contains("keys in source");
+    }
+
     @Test
     void sharedFile_isComparedWithTheSchemaOfAServicesOtherFile() throws IOException {
         addSchema("vets");

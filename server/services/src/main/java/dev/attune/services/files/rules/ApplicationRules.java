@@ -150,8 +150,8 @@ final class ApplicationRules {
 
     /** Any pattern keeps a promotion from copying a file without keys. */
     static Predicate<String> matchEnvironmentKey(String pattern) {
-        String relaxed = KeyPatterns.relax(pattern);
-        return key -> key.equals(KeyPatterns.WHOLE_FILE) || KeyPatterns.matches(relaxed, KeyPatterns.relax(key));
+        Predicate<String> relaxed = KeyPatterns.compile(KeyPatterns.relax(pattern));
+        return key -> key.equals(KeyPatterns.WHOLE_FILE) || relaxed.test(KeyPatterns.relax(key));
     }
 
     private boolean isInUse(Predicate<FileSettings> hasRule) {

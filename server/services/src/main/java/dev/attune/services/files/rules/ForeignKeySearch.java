@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,9 @@ import org.jspecify.annotations.Nullable;
  * promotion has. One instance serves one listing, or one round of them. Not thread-safe; blocks.
  */
 public final class ForeignKeySearch {
-    private static final Pattern NOT_LETTERS = Pattern.compile("[^a-z]+");
+    // Skips what begins with a digit: the index of a list element is not in the text, and a number may be spelled
+    // differently there.
+    private static final Pattern WORD = Pattern.compile("(?<![a-z0-9])[a-z][a-z0-9]*");
 
     private final StoreView view;
     private final FilePermissions caller;
@@ -90,6 +93,7 @@ public final class ForeignKeySearch {
         List<String> keys = content.documents().stream()
                 .flatMap(part -> part.keys().keySet().stream())
                 .filter(key -> !Part.isCondition(key))
+                .map(KeyPatterns::relax)
                 .toList();
         return possible.stream()
                 .filter(each -> keys.stream().anyMatch(ApplicationRules.matchEnvironmentKey(each)))
@@ -100,9 +104,15 @@ public final class ForeignKeySearch {
     private Predicate<String> mayMatch(Format format, Bytes content) {
         String relaxed = format == Format.XML ? null : relax(content);
         if (relaxed == null) return any -> true;
-        return pattern ->
-                words.computeIfAbsent(pattern, same -> List.of(NOT_LETTERS.split(KeyPatterns.relax(pattern)))).stream()
-                        .allMatch(relaxed::contains);
+        return pattern -> words.computeIfAbsent(pattern, ForeignKeySearch::listWords).stream()
+                .allMatch(relaxed::contains);
+    }
+
+    private static List<String> listWords(String pattern) {
+        return WORD.matcher(KeyPatterns.relax(pattern))
+                .results()
+                .map(MatchResult::group)
+                .toList();
     }
 
     /** Returns a text as {@link KeyPatterns#relax} does, in one pass if it is ASCII; null if it has an escape, or is encrypted as a whole. */

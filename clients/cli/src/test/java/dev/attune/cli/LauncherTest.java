@@ -368,6 +368,13 @@ final class LauncherTest {
     }
 
     @Test
+    void nodeInTheProcessOfTheCli_hasTheUsualLocaleData() throws Exception {
+        assertThat(startWithPath(pathWithJdk(), Map.of(), "list")).doesNotContain("providers=CLDR");
+        assertThat(startWithPath(pathWithJdk(), Map.of(), "--timeout=5 server"))
+                .containsSubsequence("-Djava.locale.providers=SPI", "-Djava.locale.providers=CLDR");
+    }
+
+    @Test
     void smallHeap_getsASmallYoungGeneration() throws Exception {
         assertThat(startWithPath(pathWithJdk(), Map.of("ATTUNE_HEAP", "128M"), "server"))
                 .contains("-Xmn12m");

@@ -44,6 +44,18 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- The build cannot resolve 3.3.2. -->
+      <groupId>com.alibaba.nacos</groupId><artifactId>nacos-client</artifactId><version>3.2.1</version>
+      <exclusions>
+        <!-- They configure loggers that this class path does not have. -->
+        <exclusion><groupId>com.alibaba.nacos</groupId><artifactId>logback-adapter</artifactId></exclusion>
+        <exclusion><groupId>com.alibaba.nacos</groupId><artifactId>nacos-logback-adapter-12</artifactId></exclusion>
+        <exclusion><groupId>com.alibaba.nacos</groupId><artifactId>nacos-log4j2-adapter</artifactId></exclusion>
+        <!-- flagd needs a newer version. -->
+        <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- The build cannot resolve 0.15.1. -->
       <groupId>dev.openfeature.contrib.providers</groupId><artifactId>flagd</artifactId><version>0.15.0</version>
       <!-- It reads its flags from a file here, and must not change the transport of the other clients. -->

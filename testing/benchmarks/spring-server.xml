@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Fetches Spring's own config server into target/spring-server, for FacadeLoad. -->
+<!-- Builds Spring's own config server in target/spring-server, for SideBySide. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <parent>
@@ -8,11 +8,16 @@
   </parent>
   <groupId>dev.attune</groupId>
   <artifactId>spring-server</artifactId>
-  <properties><outputDirectory>${project.build.directory}/spring-server</outputDirectory></properties>
+  <properties><outputDirectory>${project.basedir}/target/spring-server</outputDirectory></properties>
   <dependencies>
     <dependency>
       <groupId>org.springframework.cloud</groupId><artifactId>spring-cloud-config-server</artifactId><version>5.1.1</version>
     </dependency>
   </dependencies>
-  <build><defaultGoal>dependency:copy-dependencies</defaultGoal></build>
+  <build>
+    <defaultGoal>compiler:compile dependency:copy-dependencies</defaultGoal>
+    <sourceDirectory>src/spring</sourceDirectory>
+    <directory>target/spring-build</directory>
+    <outputDirectory>${outputDirectory}</outputDirectory>
+  </build>
 </project>

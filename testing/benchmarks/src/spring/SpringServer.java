@@ -2,7 +2,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.config.server.EnableConfigServer;
 
-/** Spring's config server with its defaults. The build does not depend on it, so {@code FacadeLoad} starts this source file. */
+/** Spring's config server with its defaults. The build does not depend on it, so {@code spring-server.xml} compiles this class. */
 @EnableAutoConfiguration
 @EnableConfigServer
 public class SpringServer {

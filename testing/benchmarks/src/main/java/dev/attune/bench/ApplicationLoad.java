@@ -13,6 +13,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,8 +31,7 @@ final class ApplicationLoad {
     private static final int VERSION_START = "version=".length();
     private static final int VERSION_DIGITS = 19;
     private static final String SETTINGS = createSettings();
-    // Central Dogma's client stops watching a file for a second after each change. With this pause, no file changes
-    // that soon again.
+    // Between single changes, so that the work that follows one does not delay the next.
     private static final long PAUSE_MILLIS = 20;
 
     private final Peer writer;
@@ -47,14 +47,14 @@ final class ApplicationLoad {
         this.writer = writer;
     }
 
-    /** Creates the files and connects the instances. */
-    static ApplicationLoad start(ContenderCluster cluster)
+    /** Creates the files and connects the instances, if the server pushes changes. */
+    static ApplicationLoad start(ContenderCluster cluster, boolean pushes)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         ApplicationLoad load = new ApplicationLoad(cluster.connectForConfig());
         for (int i = 0; i < APPLICATIONS; i++) load.keys.add("bench/service" + i);
         load.idleKeys.addAll(load.keys);
         for (int i = 0; i < APPLICATIONS; i++) load.publish();
-        for (int i = 0; i < INSTANCES; i++) {
+        for (int i = 0; pushes && i < INSTANCES; i++) {
             Peer listener = cluster.connectForConfig(i);
             for (String key : load.keys) listener.watch(key, load::receive, load.failure::set);
         }
@@ -79,19 +79,19 @@ final class ApplicationLoad {
 
     /** Changes the file that was written longest ago. Up to {@link #APPLICATIONS} threads can call it at once. */
     void publish() throws InterruptedException, ExecutionException, TimeoutException {
-        publish(versions.incrementAndGet());
-    }
-
-    private void publish(long version) throws InterruptedException, ExecutionException, TimeoutException {
-        Throwable failed = failure.get();
-        if (failed != null) throw new ExecutionException("a watch ended", failed);
-        byte[] content = (String.format(Locale.ROOT, VERSION_LINE, version) + SETTINGS).getBytes(UTF_8);
         String key = idleKeys.take();
         try {
-            var unused = writer.put(key, content).get(CALL_SECONDS, TimeUnit.SECONDS);
+            publish(key, versions.incrementAndGet());
         } finally {
             idleKeys.add(key);
         }
+    }
+
+    private void publish(String key, long version) throws InterruptedException, ExecutionException, TimeoutException {
+        Throwable failed = failure.get();
+        if (failed != null) throw new ExecutionException("a watch ended", failed);
+        byte[] content = (String.format(Locale.ROOT, VERSION_LINE, version) + SETTINGS).getBytes(UTF_8);
+        var unused = writer.put(key, content).get(CALL_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Reads a file from the server, and checks its size. */
@@ -109,23 +109,34 @@ final class ApplicationLoad {
         return millis;
     }
 
-    /** Publishes one change, and returns the milliseconds from the request to the callback of the last instance. */
+    /** Works like {@link #change}, after a pause. The pause is random for a server that polls, or each change would just miss a poll. */
     double timeChange() throws InterruptedException, ExecutionException, TimeoutException {
+        Thread.sleep(PAUSE_MILLIS + ThreadLocalRandom.current().nextInt(writer.pollMillis() + 1));
+        return change();
+    }
+
+    /** Works like {@link #publish()}, but waits for the callback of the last instance. Returns the milliseconds from the request to it. */
+    double change() throws InterruptedException, ExecutionException, TimeoutException {
         long version = versions.incrementAndGet();
         BlockingQueue<Long> times = new LinkedBlockingQueue<>();
         arrivals.put(version, times);
-        long sent = System.nanoTime();
-        publish(version);
-        // A callback can come before the response, so the instances note the time.
-        long last = sent;
-        for (int i = 0; i < INSTANCES; i++) {
-            Long time = times.poll(CALL_SECONDS, TimeUnit.SECONDS);
-            if (time == null) throw new TimeoutException("only " + i + " instances saw version " + version);
-            last = Math.max(last, time);
+        // Held until all instances have this version, because they may skip it for a newer one.
+        String key = idleKeys.take();
+        try {
+            long sent = System.nanoTime();
+            publish(key, version);
+            // A callback can come before the response, so the instances note the time.
+            long last = sent;
+            for (int i = 0; i < INSTANCES; i++) {
+                Long time = times.poll(CALL_SECONDS, TimeUnit.SECONDS);
+                if (time == null) throw new TimeoutException("only " + i + " instances saw version " + version);
+                last = Math.max(last, time);
+            }
+            return (last - sent) / 1e6;
+        } finally {
+            arrivals.remove(version);
+            idleKeys.add(key);
         }
-        arrivals.remove(version);
-        Thread.sleep(PAUSE_MILLIS);
-        return (last - sent) / 1e6;
     }
 
     /** Returns the number of writes so far. */

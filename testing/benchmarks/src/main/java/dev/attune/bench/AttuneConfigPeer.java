@@ -31,12 +31,8 @@ final class AttuneConfigPeer implements Peer {
                 .build();
     }
 
-    private static String toApplication(String key) {
-        return key.substring(key.indexOf('/') + 1);
-    }
-
     private static Coordinate toFile(String key) {
-        return new Coordinate(ENVIRONMENT, toApplication(key), "default", FILE);
+        return new Coordinate(ENVIRONMENT, Peer.toApplication(key), "default", FILE);
     }
 
     @Override
@@ -57,7 +53,7 @@ final class AttuneConfigPeer implements Peer {
     public void watch(String key, Consumer<byte[]> changed, Consumer<Throwable> failed) {
         // The client closes its configs when it is closed.
         Config config = client.optional()
-                .config(InstanceSpec.of(UUID.randomUUID().toString(), ENVIRONMENT, toApplication(key)));
+                .config(InstanceSpec.of(UUID.randomUUID().toString(), ENVIRONMENT, Peer.toApplication(key)));
         var unused = config.onChange(change -> config.text(FILE).ifPresent(text -> changed.accept(text.toArray())));
     }
 

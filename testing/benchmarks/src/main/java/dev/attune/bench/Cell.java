@@ -19,6 +19,7 @@ record Cell(String name, Kind kind, int nodes, int count) {
         IDLE_WATCHERS,
         RELEASES,
         CONFIG_COLD,
+        CONFIG_CHANGES,
         CONFIG_WRITES,
         CONFIG_READS,
         CONFIG_PROPAGATION,
@@ -52,8 +53,9 @@ record Cell(String name, Kind kind, int nodes, int count) {
         cells.add(new Cell("keys-1000000", Kind.MANY_KEYS, 1, 1_000_000));
         cells.add(new Cell("releases-64", Kind.RELEASES, 1, 64));
         cells.add(new Cell("config-writes-64", Kind.CONFIG_WRITES, 1, 64));
-        cells.add(new Cell("config-reads-64", Kind.CONFIG_READS, 1, 64));
+        cells.add(new Cell("config-changes-64", Kind.CONFIG_CHANGES, 1, 64));
         cells.add(new Cell("config-propagation", Kind.CONFIG_PROPAGATION, 1, 1));
+        cells.add(new Cell("config-reads-64", Kind.CONFIG_READS, 1, 64));
         return cells;
     }
 

@@ -93,6 +93,10 @@ final class CellRunner {
                 ApplicationLoad load = findApplications();
                 warmUp(cell, cell.count(), number -> load.publish());
             }
+            case CONFIG_CHANGES -> {
+                ApplicationLoad load = findApplications();
+                warmUp(cell, cell.count(), _ -> load.change());
+            }
             case CONFIG_READS -> warmUp(cell, cell.count(), findApplications()::read);
             case CONFIG_PROPAGATION -> {
                 var unused = findApplications().timePropagation(WARM_PROPAGATION_SECONDS);
@@ -103,16 +107,19 @@ final class CellRunner {
 
     private void warmUp(Cell cell, int callers, ClosedLoopLoad.Call call)
             throws IOException, InterruptedException, ExecutionException {
-        if (!WarmUp.run(cluster.nodes(), callers, warmUpSeconds, call))
+        // A read runs far less code than a write.
+        int limit = cell.kind() == Cell.Kind.CONFIG_READS ? warmUpSeconds / 3 : warmUpSeconds;
+        if (!WarmUp.run(cluster.nodes(), callers, limit, call))
             results.warn(
                     cell.name(),
                     contender.name(),
-                    "the compilers were not quiet after the longest warm-up, " + warmUpSeconds + " s");
+                    "the compilers were not quiet after the longest warm-up, " + limit + " s");
     }
 
     private ApplicationLoad findApplications()
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
-        if (applications == null) applications = ApplicationLoad.start(cluster);
+        if (applications == null)
+            applications = ApplicationLoad.start(cluster, contender.supports(Cell.Kind.CONFIG_PROPAGATION));
         return applications;
     }
 
@@ -147,8 +154,20 @@ final class CellRunner {
             }
             case RELEASES -> measureCalls(cell, ClosedLoopLoad.release(peer));
             case CONFIG_WRITES -> measureConfigWrites(cell, findApplications());
-            case CONFIG_READS ->
-                add(cell, "(/s)", ClosedLoopLoad.rate(cell.count(), seconds, findApplications()::read));
+            case CONFIG_CHANGES -> {
+                ApplicationLoad load = findApplications();
+                measureCalls(cell, _ -> load.change());
+                add(cell, "(MiB resident)", cluster.residentMebibytes());
+            }
+            case CONFIG_READS -> {
+                ApplicationLoad load = findApplications();
+                long begun = System.nanoTime();
+                // Includes the calls that end late, because a slow server takes seconds for one.
+                int reads =
+                        ClosedLoopLoad.time(cell.count(), seconds, load::read).size();
+                add(cell, "(/s)", reads * 1e9 / (System.nanoTime() - begun));
+                add(cell, "(MiB resident)", cluster.residentMebibytes());
+            }
             case CONFIG_PROPAGATION ->
                 add(
                         cell,

@@ -26,12 +26,12 @@ interface Contender {
     String name();
 
     /**
-     * The command line of each node of a new cluster.
+     * The command line of each node of a new cluster, and then of any process that the nodes need.
      *
      * @param ports {@link #PORTS} for each node
      * @param directory on the disk to be measured; exists
      */
-    List<List<String>> commands(List<Integer> ports, Path directory) throws IOException;
+    List<List<String>> commands(List<Integer> ports, Path directory) throws IOException, InterruptedException;
 
     Peer connect(List<String> endpoints) throws IOException;
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /** New processes of one contender on loopback, with a connection. Closing it ends them and removes their data. */
 final class ContenderCluster implements AutoCloseable {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(120);
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(300);
 
     private static final long ASK_AGAIN_MILLIS = 200;
 
@@ -48,9 +48,9 @@ final class ContenderCluster implements AutoCloseable {
         ContenderCluster cluster = new ContenderCluster(contender, directory);
         try {
             List<Integer> ports = Ports.free(size * Contender.PORTS);
-            long begun = System.nanoTime();
             Runtime.getRuntime().addShutdownHook(cluster.atExit);
             cluster.commands.addAll(contender.commands(ports, directory));
+            long begun = System.nanoTime();
             cluster.launch();
             for (int i = 0; i < size; i++) cluster.endpoints.add("127.0.0.1:" + ports.get(Contender.PORTS * i));
             for (int i = 0; i < size; i++) cluster.awaitPort(ports.get(Contender.PORTS * i), begun);

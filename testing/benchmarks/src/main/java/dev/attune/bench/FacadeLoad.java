@@ -71,9 +71,6 @@ public final class FacadeLoad implements Callable<Integer> {
     @Option(names = "--consul", paramLabel = "PROGRAM")
     private @Nullable Path consul;
 
-    @Option(names = "--spring", paramLabel = "CLASS-PATH", description = "Of Spring's config server.")
-    private @Nullable String spring;
-
     @Option(
             names = "--earlier",
             paramLabel = "BUILD",
@@ -116,13 +113,12 @@ public final class FacadeLoad implements Callable<Integer> {
     public Integer call() throws Exception {
         Path work = Files.createTempDirectory("attune-bench");
         List<String> systems = new ArrayList<>(List.of(OURS));
-        if (spring != null || consul != null || etcd != null) systems.add(THEIRS);
+        if (consul != null || etcd != null) systems.add(THEIRS);
         if (earlier != null) systems.add(EARLIER);
         Results results = new Results(systems);
         List<Served> targets = new ArrayList<>();
         List<ContenderCluster> nodes = new ArrayList<>();
         try (RealServers real = new RealServers(work, FIRST_REAL_PORT)) {
-            if (spring != null) real.spring(spring);
             if (consul != null) real.consul(consul);
             if (etcd != null) real.etcd(etcd);
             nodes.add(startNode(OURS, Path.of(Contender.Attune.LAUNCHER), FIRST_PORT, work, targets));
@@ -153,9 +149,7 @@ public final class FacadeLoad implements Callable<Integer> {
     }
 
     private int chooseWarmSeconds(Served served, int round) {
-        int ours = round == 0 ? Math.max(1, warmUpSeconds) : 1;
-        if (!served.system.equals(THEIRS)) return ours;
-        return served.dialect == Dialect.SPRING_CONFIG ? 3 * ours : 1;
+        return round == 0 && !served.system.equals(THEIRS) ? Math.max(1, warmUpSeconds) : 1;
     }
 
     /** Starts a node with all compatibility APIs, and adds the selected ones to the targets. */
@@ -196,8 +190,7 @@ public final class FacadeLoad implements Callable<Integer> {
     private void measure(List<Served> servers, int round, Results results) throws Exception {
         Dialect dialect = servers.get(0).dialect;
         for (Served each : servers) {
-            // Spring's own server has its value in a folder.
-            if (!each.system.equals(THEIRS) || dialect.writesItself()) dialect.change(each.writer);
+            dialect.change(each.writer);
             results.add(dialect.label() + " reads (/s)", each.system, reads(each, chooseWarmSeconds(each, round)));
         }
         if (readsOnly || dialect == Dialect.SPRING_CONFIG) return;

@@ -1,14 +1,15 @@
 package dev.attune.bench;
 
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** One connection to a running cluster by the cluster's own Java client. Safe to share between threads. */
+/** One connection to a running cluster through its Java client or HTTP API. Safe to share between threads. */
 public interface Peer extends AutoCloseable {
     /** Acknowledged durably; fails unless it certainly was. */
     CompletableFuture<?> put(String key, byte[] value);
 
-    /** Linearizable; gives the size of the value, -1 when the key is absent. */
+    /** Linearizable in Attune and the key-value stores; gives the size of the value, -1 when the key is absent. */
     CompletableFuture<Integer> get(String key);
 
     /** Reports each new value of the key until the connection is closed, and the reason should it end before. */
@@ -29,6 +30,26 @@ public interface Peer extends AutoCloseable {
         return get("bench/f/" + number);
     }
 
+    /** Returns the interval at which the server polls its own database for changes, or 0 if it does not. */
+    default int pollMillis() {
+        return 0;
+    }
+
     @Override
     void close();
+
+    /** Returns NAME for the key {@code bench/NAME}. */
+    static String toApplication(String key) {
+        return key.substring(key.indexOf('/') + 1);
+    }
+
+    /** Makes a blocking client's call on this thread, so that no handover to another thread counts against it. */
+    static <T> CompletableFuture<T> callNow(Callable<T> call) {
+        try {
+            return CompletableFuture.completedFuture(call.call());
+        } catch (Exception e) {
+            if (e instanceof InterruptedException) Thread.currentThread().interrupt();
+            return CompletableFuture.failedFuture(e);
+        }
+    }
 }

@@ -3,7 +3,6 @@ package dev.attune.bench;
 import dev.attune.harness.process.ProcessLauncher;
 import dev.attune.harness.process.RunningProcess;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -32,25 +31,6 @@ final class RealServers implements AutoCloseable {
 
     private int port(Dialect dialect) {
         return firstPort + PORTS_EACH * dialect.ordinal();
-    }
-
-    /** Over a folder, which is its fastest way. */
-    void spring(String classPath) throws IOException {
-        Files.writeString(work.resolve("fleet.properties"), "v=" + Dialect.PADDING + "\n");
-        start(
-                Dialect.SPRING_CONFIG,
-                List.of(
-                        "java",
-                        "-Xmx512m",
-                        "-cp",
-                        classPath,
-                        "testing/benchmarks/src/spring/SpringServer.java",
-                        "--spring.profiles.active=native",
-                        "--spring.cloud.config.server.native.search-locations=" + work.toUri(),
-                        "--server.address=127.0.0.1",
-                        "--server.port=" + port(Dialect.SPRING_CONFIG),
-                        "--server.tomcat.max-keep-alive-requests=-1",
-                        "--logging.level.root=WARN"));
     }
 
     /** One server that keeps its data on disk, and speaks to nobody else. */

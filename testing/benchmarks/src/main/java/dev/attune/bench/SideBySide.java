@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Starts each system on the same disk, drives it with its own Java client, and prints a table. Each round measures every system, in
+ * Starts each system on the same disk, drives it with its own Java client or HTTP API, and prints a table. Each round measures every system, in
  * alternating order, on new processes unless {@code --reuse} keeps them. Startup, idle and loading figures have no warm-up.
  */
 @Command(
@@ -34,6 +34,7 @@ import picocli.CommandLine.Option;
             "  releases-64         64 callers publish 10,000 files that nobody reads",
             "  config-writes-64    64 callers publish to applications with three instances",
             "  releases-3node-64, config-writes-3node-64: the same two on three nodes",
+            "  config-changes-64   config-writes-64, but each caller waits for the instances",
             "  config-reads-64     64 callers read those files from the server",
             "  config-propagation  the time from a request to the last of those instances",
             "  config-cold         the same for the first 20 changes of a new node",
@@ -53,9 +54,9 @@ public final class SideBySide implements Callable<Integer> {
     @Option(
             names = "--warm-up",
             defaultValue = "240",
-            description =
-                    "The longest warm-up in seconds. It ends when the JIT compilers take less than 3%% of the CPU time"
-                            + " of the server and of this process for 8 seconds. The table says if they did not. Default: 240")
+            description = "The longest warm-up in seconds; config-reads-64 gets a third."
+                    + " It ends when the JIT compilers take less than 3%% of the CPU time"
+                    + " of the server and of this process for 8 seconds. The table says if they did not. Default: 240")
     private int warmUpSeconds;
 
     @Option(names = "--rounds", defaultValue = "5", description = "Default: 5")
@@ -74,7 +75,8 @@ public final class SideBySide implements Callable<Integer> {
             split = ",",
             defaultValue = "attune,etcd,zookeeper",
             description =
-                    "Of attune, attune-paxos, attune-as-etcd, attune-earlier, attune-earlier-paxos, etcd, etcd-equal, etcd-vote, zookeeper and dogma."
+                    "Of attune, attune-paxos, attune-as-etcd, attune-earlier, attune-earlier-paxos, etcd, etcd-equal, etcd-vote, zookeeper,"
+                            + " nacos, apollo, spring and spring-native."
                             + " etcd-equal publishes a file with Attune's three records, in one conditional transaction."
                             + " etcd-vote waits for the votes and receipts of a key's watchers."
                             + " Default: ${DEFAULT-VALUE}")
@@ -85,6 +87,18 @@ public final class SideBySide implements Callable<Integer> {
 
     @Option(names = "--earlier", description = "The checkout, distribution or bin/attune of the system attune-earlier.")
     private @Nullable Path earlier;
+
+    @Option(names = "--nacos", description = "The unpacked distribution of Nacos.")
+    private @Nullable Path nacos;
+
+    @Option(
+            names = "--apollo",
+            description = "A folder with apollo-configservice.jar, apollo-adminservice.jar and apolloconfigdb.sql."
+                    + " MariaDB must be installed.")
+    private @Nullable Path apollo;
+
+    @Option(names = "--spring", description = "The folder that spring-server.xml builds.")
+    private @Nullable Path spring;
 
     @Option(names = "--list", description = "Prints the names of the cells and ends.")
     private boolean list;
@@ -151,7 +165,7 @@ public final class SideBySide implements Callable<Integer> {
         }
     }
 
-    private Contender contender(String system, Path work) throws IOException, InterruptedException {
+    private Contender contender(String system, Path work) throws IOException {
         Path launcher = findLauncher(system);
         return switch (system) {
             case "etcd" -> new Contender.Etcd(system, etcd, EtcdPeer::new);
@@ -161,7 +175,17 @@ public final class SideBySide implements Callable<Integer> {
                 yield new Contender.Etcd(system, etcd, endpoints -> new EtcdVotePeer(endpoints, voters));
             }
             case "zookeeper" -> new Contender.ZooKeeper(System.getProperty("java.class.path"));
-            case "dogma" -> DogmaContender.compile(home.resolve("testing/benchmarks"), work);
+            case "nacos" -> {
+                NacosPeer.configureClients(work);
+                yield new ConfigServer.Nacos(system, findDistribution(nacos, "--nacos"));
+            }
+            case "apollo" -> new ConfigServer.Apollo(system, findDistribution(apollo, "--apollo"));
+            case "spring", "spring-native" ->
+                new ConfigServer.Spring(
+                        system,
+                        findDistribution(spring, "--spring"),
+                        system.equals("spring") ? "git" : "native",
+                        work.resolve(system));
             case "attune", "attune-earlier" -> Contender.Attune.launched(system, launcher, List.of(), work);
             case "attune-paxos", "attune-earlier-paxos" ->
                 Contender.Attune.launched(system, launcher, List.of("--consensus=paxos"), work);
@@ -169,6 +193,12 @@ public final class SideBySide implements Callable<Integer> {
                 new Contender.AttuneAsEtcd(Contender.Attune.launched(system, launcher, List.of(), work));
             default -> throw new IllegalArgumentException("--systems: " + system + " (see --help)");
         };
+    }
+
+    private static Path findDistribution(@Nullable Path folder, String option) throws IOException {
+        ConfigServer.requireIsolation();
+        if (folder == null) throw new IllegalArgumentException(option + " is missing (see --help)");
+        return folder.toRealPath();
     }
 
     private Path findLauncher(String system) {

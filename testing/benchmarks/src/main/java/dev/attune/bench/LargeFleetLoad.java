@@ -3,8 +3,6 @@ package dev.attune.bench;
 import dev.attune.client.session.Connector;
 import dev.attune.client.session.WebSocketConnector;
 import dev.attune.harness.node.ServerProcess;
-import dev.attune.ports.Ports;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -28,7 +26,7 @@ final class LargeFleetLoad {
         this.results = results;
         this.perConnection = perConnection;
         cluster.startVoters(3);
-        for (String id : List.of("r1", "r2")) cluster.startNode(id, "127.0.0.1", Ports.free());
+        for (String id : List.of("r1", "r2")) cluster.startReplica(id);
         connector = new WebSocketConnector(cluster.token(), LaunchedCluster.TIMEOUT, null);
         Executors.newSingleThreadScheduledExecutor()
                 .scheduleWithFixedDelay(() -> sessions.forEach(SimulatedInstances::ping), 15, 15, TimeUnit.SECONDS);
@@ -80,30 +78,5 @@ final class LargeFleetLoad {
     /** A node delays its summary by a second for every 4,000 instances. */
     private void awaitSummaries(int instances) throws InterruptedException {
         Thread.sleep(2_000L + instances / cluster.nodes().size() / 4);
-    }
-
-    /** Each round connects an equal part of the fleet, and measures how the heaps of all nodes have grown together. */
-    void measureHeap(int instances) throws Exception {
-        int step = instances / results.rounds();
-        DoubleSummaryStatistics before = measureHeaps(0);
-        for (int round = 0; round < results.rounds(); round++) {
-            connect(LARGE, round * step, step);
-            DoubleSummaryStatistics after = measureHeaps((round + 1) * step);
-            results.add(
-                    "KiB of heap per instance, all nodes together", (after.getSum() - before.getSum()) / step / 1024);
-            before = after;
-        }
-        results.add("MiB of heap on the fullest node at the end", before.getMax() / (1 << 20));
-        results.add("MiB of heap on the emptiest node at the end", before.getMin() / (1 << 20));
-    }
-
-    private DoubleSummaryStatistics measureHeaps(int instances) throws Exception {
-        awaitSummaries(instances);
-        // The leader refreshes its list of metric senders after a second for every 5,000 instances.
-        Thread.sleep(instances / 5);
-        DoubleSummaryStatistics heaps = new DoubleSummaryStatistics();
-        for (ServerProcess node : cluster.nodes())
-            heaps.accept((double) new ProcessStats(Long.toString(node.pid())).measureLiveHeapBytes());
-        return heaps;
     }
 }

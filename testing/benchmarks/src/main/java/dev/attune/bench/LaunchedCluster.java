@@ -1,7 +1,6 @@
 package dev.attune.bench;
 
 import dev.attune.client.AttuneClient;
-import dev.attune.harness.node.ServerCertificate;
 import dev.attune.harness.node.ServerCluster;
 import dev.attune.harness.node.ServerProcess;
 import dev.attune.harness.process.FileTrees;
@@ -12,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -35,25 +33,19 @@ final class LaunchedCluster implements AutoCloseable {
     private String token = "";
     private boolean delete;
 
-    /** @param ownSessions whether to start each node in its own session. Linux then shares the CPU between processes instead of threads */
-    LaunchedCluster(Path launcher, List<String> nodeOptions, boolean ownSessions) throws IOException {
+    LaunchedCluster(Path launcher, List<String> nodeOptions) throws IOException {
         this.nodeOptions = nodeOptions.toArray(String[]::new);
         // The shell drops "java -cp CLASS_PATH MAIN_CLASS" and passes the node's arguments to the launcher.
         List<String> wrapper = List.of(
                 "sh",
                 "-c",
-                "shift 4; [ -z \"$CGROUP_PROCS\" ] || echo $$ > \"$CGROUP_PROCS\" || exit; exec "
-                        + (ownSessions ? "setsid " : "") + "\"$0\" server \"$@\"",
+                "shift 4; [ -z \"$CGROUP_PROCS\" ] || echo $$ > \"$CGROUP_PROCS\" || exit; exec \"$0\" server \"$@\"",
                 launcher.toAbsolutePath().toString());
         jvm = new ServerProcess.JvmSetup(wrapper, List.of(), ".", Map.of("ATTUNE_NO_CDS", "1"));
     }
 
     void startVoters(int count) throws Exception {
         start(ServerCluster.prepare(count, directory, jvm));
-    }
-
-    void startVoters(int count, ServerCertificate certificate) throws Exception {
-        start(ServerCluster.prepare(count, directory, certificate, jvm));
     }
 
     /** Starts voters that may each use a number of cores, and have further JVM options. */
@@ -75,36 +67,20 @@ final class LaunchedCluster implements AutoCloseable {
         token = voters.token();
     }
 
-    /**
-     * Starts the only voter, or a read replica if there are nodes already.
-     *
-     * @param localhost the loopback address that {@code localhost} resolves to on this node. Nodes advertise that name to each other, so nodes with
-     *     different addresses need a {@link DistantLink}.
-     */
-    void startNode(String id, String localhost, int peerPort) throws Exception {
-        Path hosts = Files.writeString(directory.resolve(id + ".hosts"), localhost + " localhost\n");
-        Map<String, String> environment = new HashMap<>(jvm.environment());
-        environment.put("JDK_JAVA_OPTIONS", "-Djdk.net.hosts.file=" + hosts);
-        var setup = new ServerProcess.JvmSetup(jvm.wrapper(), jvm.options(), jvm.classPath(), environment);
+    /** Adds a read replica to the voters. */
+    void startReplica(String id) throws Exception {
         Path home = directory.resolve(id);
         String endpoint = "127.0.0.1:" + Ports.free();
         ServerProcess node =
-                new ServerProcess(id, home, RestClient.of(endpoint), List.of("--id", id, "--listen", endpoint), setup);
-        node.add("--data-dir", node.dataDirectory().toString(), "--peer-listen", "localhost:" + peerPort);
+                new ServerProcess(id, home, RestClient.of(endpoint), List.of("--id", id, "--listen", endpoint), jvm);
+        node.add("--data-dir", node.dataDirectory().toString(), "--peer-listen", "127.0.0.1:" + Ports.free());
         node.add("--no-client-balancing");
-        if (!nodes.isEmpty()) {
-            Path tokenFile = Files.writeString(Files.createTempFile(directory, id, ".token"), token);
-            node.add("--replica", "--join", nodes.get(0).endpoint(), "--token-file", tokenFile.toString());
-        }
+        Path tokenFile = Files.writeString(Files.createTempFile(directory, id, ".token"), token);
+        node.add("--replica", "--join", nodes.get(0).endpoint(), "--token-file", tokenFile.toString());
         node.add(nodeOptions);
         nodes.add(node);
         node.start();
         node.awaitReady(TIMEOUT);
-        Path firstToken = node.dataDirectory().resolve("admin-token");
-        if (token.isEmpty()) {
-            await("the token", () -> Files.exists(firstToken));
-            token = Files.readString(firstToken).strip();
-        }
     }
 
     List<ServerProcess> nodes() {
@@ -154,7 +130,7 @@ final class LaunchedCluster implements AutoCloseable {
                         == instances);
     }
 
-    static void await(String what, Callable<Boolean> condition) throws Exception {
+    private static void await(String what, Callable<Boolean> condition) throws Exception {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.call()) {
             if (System.nanoTime() - deadline > 0) throw new TimeoutException("waiting for " + what);

@@ -81,7 +81,7 @@ final class SimulatedInstances implements Connector.Receiver {
     }
 
     /** Decodes an update, and returns the report that it was applied. */
-    static ClientFrame apply(ServerFrame.Config frame) {
+    private static ClientFrame apply(ServerFrame.Config frame) {
         ConfigUpdate update = ConfigCodec.readUpdate(new Decoder(frame.encoded().unsafeArray()));
         FileContent file = update.files().get(0);
         List<String> read = update.complete()

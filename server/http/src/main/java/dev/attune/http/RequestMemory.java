@@ -106,15 +106,6 @@ public final class RequestMemory {
         if (request != null) request.add(bytes);
     }
 
-    /** Returns whether the caller's request has announced so much memory that it is counted. */
-    public static boolean isLarge() {
-        RequestMemory request = current();
-        if (request == null) return false;
-        synchronized (request) {
-            return request.bytes > UNCOUNTED_BYTES;
-        }
-    }
-
     /** Records that the caller's request is about to write, after which it is never refused. */
     public static void beforeWrite() {
         RequestMemory request = current();

@@ -22,8 +22,6 @@ import dev.attune.model.session.SessionProtocol;
 import dev.attune.model.wire.Decoder;
 import dev.attune.model.wire.MalformedException;
 import dev.attune.rollout.agent.ClientTraits;
-import dev.attune.services.base.concurrent.BatchingExecutor;
-import dev.attune.services.base.concurrent.OrderedExecutor;
 import dev.attune.services.base.keyspace.Keyspace;
 import dev.attune.services.base.keyspace.ReadLevel;
 import dev.attune.services.delivery.votes.Voters;
@@ -71,9 +69,6 @@ final class ServerSession implements ClientFrame.Handler {
     private static final int PENDING_CALL_BYTES = 768;
     private static final int FRAME_OBJECTS_MAX = 150_000;
     private static final int UNCOUNTED_LEASE_CALLS = 16;
-    // Commits that start together share their fsync and their response. In larger batches, planning and committing
-    // would no longer overlap.
-    private static final int COMMIT_BATCH_MAX = 16;
     private static final short STATUS_MALFORMED = 1007;
     private static final short STATUS_POLICY = 1008;
     private static final short STATUS_TRY_LATER = 1013;
@@ -87,7 +82,6 @@ final class ServerSession implements ClientFrame.Handler {
     private final Context loop;
     private final SubscriptionThrottle throttle;
     private final TopologyNotices notices;
-    private final BatchingExecutor planner;
     private final AtomicInteger inFlight = new AtomicInteger();
     private final AtomicInteger leaseCalls = new AtomicInteger();
     private final ConcurrentHashMap<Long, Feed> feeds = new ConcurrentHashMap<>();
@@ -115,9 +109,6 @@ final class ServerSession implements ClientFrame.Handler {
         this.principal = principal;
         this.outbox =
                 new FrameOutbox(socket, loop, this::drained, services.memory().responses(), services.metrics());
-        this.planner = new BatchingExecutor(
-                new OrderedExecutor(services.workers(), e -> LOG.error("event=session-call-failed", e)),
-                COMMIT_BATCH_MAX);
         this.notices = new TopologyNotices(services.topology(), outbox);
     }
 
@@ -261,51 +252,36 @@ final class ServerSession implements ClientFrame.Handler {
     @Override
     public void publish(ClientFrame.Publish frame) {
         notices.countWrite();
-        RequestWarnings warnings = new RequestWarnings();
-        startFileCall(
-                frame.id(),
-                () -> startPublishing(frame, warnings)
-                        .thenCompose(done -> released(frame.id(), frame.file(), done, warnings)));
-    }
-
-    /**
-     * Waking a thread costs more than planning a small file. So one thread plans this session's small files in turn, starts their commits
-     * in batches, and does not wait for them. Only a large file, a vote, a further attempt or a likely warning gets a thread of its own.
-     */
-    private CompletableFuture<PublishResult> startPublishing(ClientFrame.Publish frame, RequestWarnings warnings) {
-        PublishService publisher = services.files().publisher();
         WriteOptions options = new WriteOptions(frame.message(), frame.base()).withoutCanary();
-        String command = "put " + frame.file();
-        Function<Supplier<PublishResult>, CompletableFuture<PublishResult>> worker =
-                write -> onWorker(() -> runWrite(command, warnings, () -> awaitOutcome(frame.id(), write.get())));
-        if (frameBytes > MemoryPool.SMALL_BYTES)
-            return worker.apply(() -> publisher.publish(principal, frame.file(), frame.text(), options));
-        return planner.submit(() -> runAsRequest(() -> runWrite(
-                        command,
-                        warnings,
-                        () -> publisher.beginPublish(principal, frame.file(), frame.text(), options))))
-                .thenCompose(planned -> planned.start(worker));
+        startWrite(
+                frame.id(),
+                frame.file(),
+                "put " + frame.file(),
+                publisher -> publisher.publish(principal, frame.file(), frame.text(), options));
     }
 
     @Override
     public void rollBack(ClientFrame.RollBack frame) {
-        PublishService publisher = services.files().publisher();
         WriteOptions options = new WriteOptions(frame.message(), frame.base());
-        RequestWarnings warnings = new RequestWarnings();
-        startFileCall(
+        startWrite(
                 frame.id(),
-                () -> onWorker(() -> runWrite(
-                                "rollback " + frame.file() + " " + frame.release(),
-                                warnings,
-                                () -> awaitOutcome(
-                                        frame.id(),
-                                        publisher.rollback(principal, frame.file(), frame.release(), options))))
-                        .thenCompose(done -> released(frame.id(), frame.file(), done, warnings)));
+                frame.file(),
+                "rollback " + frame.file() + " " + frame.release(),
+                publisher -> publisher.rollback(principal, frame.file(), frame.release(), options));
     }
 
     /** @param command the CLI's arguments for the same write */
-    private <T> T runWrite(String command, RequestWarnings warnings, Supplier<T> step) {
-        return Accidents.runWithoutOption(principal, command, Set.of(), () -> warnings.collect(step));
+    private void startWrite(long id, Coordinate file, String command, Function<PublishService, PublishResult> write) {
+        PublishService publisher = services.files().publisher();
+        RequestWarnings warnings = new RequestWarnings();
+        startFileCall(
+                id,
+                () -> warnings.collect(() -> {
+                    PublishResult done = Accidents.runWithoutOption(
+                            principal, command, Set.of(), () -> awaitOutcome(id, write.apply(publisher)));
+                    publisher.checkContent(principal, file, done);
+                    return encodeReleased(id, done, warnings);
+                }));
     }
 
     /**
@@ -323,25 +299,20 @@ final class ServerSession implements ClientFrame.Handler {
 
     @Override
     public void readFile(ClientFrame.ReadFile frame) {
-        startFileCall(
-                frame.id(),
-                () -> (frame.release() == 0
-                                ? onWorker(() ->
-                                        services.files().reader().read(principal, frame.file(), ReadLevel.LINEARIZABLE))
-                                : onWorker(() -> services.files()
-                                        .reader()
-                                        .read(principal, frame.file(), frame.release(), ReadLevel.LINEARIZABLE)))
-                        .thenApply(view -> {
-                            services.memory()
-                                    .responses()
-                                    .requireRoom(view.release().text().size());
-                            return ServerFrameCodec.encode(
-                                    new ServerFrame.Released(frame.id(), view.revision(), false, view.release()));
-                        }));
+        startFileCall(frame.id(), () -> {
+            var reader = services.files().reader();
+            var view = frame.release() == 0
+                    ? reader.read(principal, frame.file(), ReadLevel.LINEARIZABLE)
+                    : reader.read(principal, frame.file(), frame.release(), ReadLevel.LINEARIZABLE);
+            services.memory().responses().requireRoom(view.release().text().size());
+            return ServerFrameCodec.encode(
+                    new ServerFrame.Released(frame.id(), view.revision(), false, view.release()));
+        });
     }
 
-    private void startFileCall(long id, Supplier<CompletableFuture<byte[]>> call) {
-        start(id, () -> holdFrame(call), this::answerFrame);
+    /** Runs a blocking call that returns its response frame. */
+    private void startFileCall(long id, Supplier<byte[]> call) {
+        start(id, () -> holdFrame(() -> onWorker(call)), this::answerFrame);
     }
 
     /** Counts the current frame while its call waits, for example for the leader. */
@@ -356,18 +327,6 @@ final class ServerSession implements ClientFrame.Handler {
             leaseCalls.incrementAndGet();
             return started.whenComplete((done, failure) -> leaseCalls.decrementAndGet());
         });
-    }
-
-    /** Completes with the response to a write. It takes a thread only if the content needs a check. */
-    private CompletableFuture<byte[]> released(long id, Coordinate file, PublishResult done, RequestWarnings warnings) {
-        PublishService publisher = services.files().publisher();
-        if (!publisher.needsContentCheck(principal, done))
-            return CompletableFuture.completedFuture(encodeReleased(id, done, warnings));
-        Supplier<byte[]> check = () -> {
-            publisher.checkContent(principal, file, done);
-            return encodeReleased(id, done, warnings);
-        };
-        return CompletableFuture.supplyAsync(() -> warnings.collect(check), services.workers());
     }
 
     private byte[] encodeReleased(long id, PublishResult done, RequestWarnings warnings) {
@@ -525,16 +484,13 @@ final class ServerSession implements ClientFrame.Handler {
         boolean toStore = present.values().stream()
                 .anyMatch(each ->
                         each.spec().equals(principal.limitFlags(frame.instance())) && each.startFailed(frame.cause()));
-        startFileCall(
-                frame.id(),
-                () -> onWorker(() -> {
-                    if (!toStore)
-                        throw new AttuneException(
-                                ErrorCode.FAILED_PRECONDITION,
-                                "The instance has no subscription with files in this session.");
-                    services.fleet().startFailures().accept(principal, frame);
-                    return ServerFrameCodec.encode(new ServerFrame.Result(frame.id(), 0, null));
-                }));
+        startFileCall(frame.id(), () -> {
+            if (!toStore)
+                throw new AttuneException(
+                        ErrorCode.FAILED_PRECONDITION, "The instance has no subscription with files in this session.");
+            services.fleet().startFailures().accept(principal, frame);
+            return ServerFrameCodec.encode(new ServerFrame.Result(frame.id(), 0, null));
+        });
     }
 
     @Override

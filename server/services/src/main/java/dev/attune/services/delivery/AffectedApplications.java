@@ -98,7 +98,6 @@ record AffectedApplications(InstanceDirectory instances) {
 
     private Map<String, ConnectedReaders> listReaders(StoreView view, String owner, List<Coordinate> files) {
         if (files.isEmpty()) return Map.of();
-        view.beforeWaiting();
         var affected = InstanceDirectory.Selection.of(files.get(0).environment(), owner)
                 .onlyAffectedBy(files);
         return ConnectedReaders.of(Futures.await(instances.query(affected, new InstanceQuery.Ids(), view.level()))

@@ -84,7 +84,6 @@ final class CanarySurvey {
 
     private CanaryChoice readTraffic() {
         if (choice == null) {
-            view.beforeWaiting();
             choice = new CanaryChoice(survey.get().run(findJudged()).orElse(null));
         }
         return choice;

@@ -173,7 +173,6 @@ public final class CheckedDelivery implements InstanceDelivery {
     /** Rolls a test or a staged tuning step back, or waits for a step that ends within seconds. */
     private RuntimeException displace(
             StoreView view, ReleaseGate.AdmittedPlan plan, WriteTurn turn, RolloutRecord step) {
-        view.beforeWaiting();
         boolean isStaged = step.plan().strategy() instanceof Strategy.Progressive
                 && (step.phase() == Phase.PENDING || step.phase() == Phase.CAN_COMMIT || step.phase() == Phase.STAGE);
         if (isStaged) rollouts.displace(view, plan, step.number());
@@ -191,7 +190,6 @@ public final class CheckedDelivery implements InstanceDelivery {
         if (!inRollout)
             return new PreparedWrite(
                     ballot.order().plan(), writes, (all, onRefusal) -> votes.deliver(ballot, all, onRefusal));
-        ballot.view().beforeWaiting();
         votes.warnOfUnannounced(ballot.view(), ballot.scope());
         return rollouts.prepare(ballot.view(), ballot.order(), ballot.scope(), writes);
     }

@@ -47,8 +47,7 @@ record PolledVotes(
         if (local.findPresence(scope) != VoterPresence.NONE
                 || !view.seenApplications().isEmpty()
                 || view.firstKey(InstanceSummary.range(scope)).isPresent()) return true;
-        VoterCensus census = peers.census();
-        VoterCensus.Count count = view.awaitOrAssume(() -> census.count(scope), census.predictEmpty());
+        VoterCensus.Count count = Futures.await(peers.census().count(scope));
         if (count.withVoters().isEmpty()) Poll.warnOfSilence(count.silent());
         return !count.withVoters().isEmpty();
     }

@@ -25,7 +25,6 @@ record RepairAdmission(WriteQueue queue, AffectedApplications applications, Supp
         WriteTurn turn = new WriteTurn(queue, applications, view, order);
         if (turn.hasWaited()) return Optional.empty();
 
-        view.beforeWaiting();
         Set<String> users = turn.listUsers();
         SortedMap<String, String> incidents = new TreeMap<>();
         survey.get()

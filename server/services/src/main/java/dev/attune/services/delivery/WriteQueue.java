@@ -148,7 +148,6 @@ final class WriteQueue {
      * @param urgent whether to wait only for a moment
      */
     boolean awaitChange(StoreView view, Bytes key, boolean urgent) {
-        view.beforeWaiting();
         CompletableFuture<Boolean> changed = new CompletableFuture<>();
         WatchSpec changes = new WatchSpec(KeyRange.key(key), view.revision() + 1, false, true, true, false, 0);
         Keyspace.Watch watch = store.watch(changes, message -> {

@@ -219,7 +219,6 @@ final class WriteTurn {
     }
 
     private void awaitInQueue(Optional<RolloutRecord> stage, List<Ticket> overlapping) {
-        view.beforeWaiting();
         if (own == null) {
             join();
             throw view.outdated();

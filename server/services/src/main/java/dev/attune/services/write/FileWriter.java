@@ -84,33 +84,14 @@ public final class FileWriter {
     }
 
     private PublishResult commit(StoreView view, SingleWrite write) {
-        PublishResult result = write.toCommit().runIn(view);
+        PublishResult result = write.result.apply(write.prepared.commit(view, List.of(), write.records));
         admitter.checks.runAfterCommit(write.prepared, result.revision());
         return result;
     }
 
-    /** Plans a {@link #write} for a caller that has no thread to wait in; see {@link Transactions#begin}. */
-    public Transactions.PendingCommit<PublishResult> beginWrite(
-            FileEdit edit, ReleaseMetadata metadata, List<Operation> attached, @Nullable WriteStrategy strategy) {
-        return transactions.begin(view -> {
-            SingleWrite write = planOne(view, List.of(edit), metadata, attached, strategy);
-            // Only a plain commit needs no thread.
-            return admitter.checks.mayWarnAfterCommit(write.prepared) ? same -> commit(same, write) : write.toCommit();
-        });
-    }
-
     /** The write of one edit, and the records that share its transaction. */
     private record SingleWrite(
-            PreparedWrite prepared, List<Operation> records, Function<DeliveryStatus, PublishResult> result) {
-        Transactions.Commit<PublishResult> toCommit() {
-            if (prepared.committer() != null) return view -> result.apply(prepared.commit(view, List.of(), records));
-            PlannedWrites all = prepared.complete(List.of(), records);
-            return new Transactions.PlainCommit<>(
-                    all.conditions(),
-                    all.operations(),
-                    revision -> result.apply(prepared.statusWithoutVote().at(revision)));
-        }
-    }
+            PreparedWrite prepared, List<Operation> records, Function<DeliveryStatus, PublishResult> result) {}
 
     private SingleWrite planOne(
             StoreView view,

@@ -329,12 +329,6 @@ final class ServicesTest {
     private void files(FileServices files) {
         Set<Verb> release = Set.of(Verb.EDIT, Verb.RELEASE);
         matrix.row("PublishService.publish/4", release, by -> files.publisher().publish(by, FILE, TEXT, WHY));
-        matrix.row(
-                "PublishService.beginPublish/4",
-                release,
-                by -> files.publisher()
-                        .beginPublish(by, FILE, TEXT, WHY)
-                        .start(rest -> CompletableFuture.supplyAsync(rest, Runnable::run)));
         matrix.row("PublishService.set/5", release, by -> files.publisher().set(by, FILE, "a", "2", WHY));
         matrix.row(
                 "PublishService.rollback/4",
@@ -366,10 +360,6 @@ final class ServicesTest {
                 Set.of(Verb.ROLLBACK),
                 by -> files.publisher().planRollback(by, FILE, 1));
         PublishResult published = new PublishResult(stored, true, 1, Set.of(), List.of(), DeliveryStatus.NONE);
-        matrix.row(
-                "PublishService.needsContentCheck/2",
-                Permission.KNOWN,
-                by -> files.publisher().needsContentCheck(by, published));
         matrix.row(
                 "PublishService.checkContent/3",
                 Permission.KNOWN,

@@ -38,7 +38,6 @@ record ProtectionRules(TrafficSurvey survey, InstanceDirectory instances, GuardP
     List<RuleList.Entry> list(StoreView view, FilePermissions caller, String environment, String application) {
         DeliveryDefaults settings = RuleChecker.readSettings(view, environment).delivery();
         if (!settings.protect()) return List.of();
-        view.beforeWaiting();
         Optional<Map<String, TrafficSurvey.Application>> found =
                 survey.run(new InstanceScope(environment, application));
         var selection = InstanceDirectory.Selection.of(environment, application);

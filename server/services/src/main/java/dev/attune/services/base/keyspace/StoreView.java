@@ -7,7 +7,6 @@ import dev.attune.model.kv.Compare;
 import dev.attune.model.kv.KeyRange;
 import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
-import dev.attune.services.base.concurrent.Futures;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,9 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +36,6 @@ public final class StoreView {
     private final List<KeyRange> emptyRanges = new ArrayList<>();
     private final Map<Object, SoftReference<Object>> computed = new LinkedHashMap<>();
     private long revision;
-    private boolean mayWait = true;
-    private @Nullable Supplier<CompletableFuture<Boolean>> assumption;
     private boolean writing;
     private long committed;
 
@@ -170,43 +165,12 @@ public final class StoreView {
         if (!firstLevel.linearizable()) throw new OutdatedException();
     }
 
-    /** Call this before you wait for other nodes or for instances. It ends the first attempt of {@link Transactions#begin}. */
-    public void beforeWaiting() {
-        if (!mayWait) throw new OutdatedException();
-    }
-
-    /**
-     * Returns the result of a query to other nodes. The first attempt of {@link Transactions#begin} must not wait, so it gets the likely
-     * result, and commits only if the query then confirms it.
-     */
-    public <T> T awaitOrAssume(Supplier<CompletableFuture<T>> query, T likely) {
-        if (mayWait) return Futures.await(query.get());
-        if (assumption != null) throw new OutdatedException();
-        assumption = () -> query.get().thenApply(likely::equals);
-        return likely;
-    }
-
-    /** Completes with whether {@link #awaitOrAssume} has returned the true result. */
-    CompletableFuture<Boolean> checkAssumption() {
-        return assumption == null ? CompletableFuture.completedFuture(true) : assumption.get();
-    }
-
-    <T> T runWithoutWaiting(Function<StoreView, T> code) {
-        mayWait = false;
-        try {
-            return code.apply(this);
-        } finally {
-            mayWait = true;
-        }
-    }
-
     StoreView forNextAttempt() {
         return new StoreView(store, ReadLevel.LINEARIZABLE, startNanos, seenApplications);
     }
 
     /** Writes and returns the new revision, or ends the attempt if a condition does not hold. The conditions must cover what the writes depend on. */
     public long commit(Collection<Compare> conditions, List<Operation> writes) {
-        if (!Futures.await(checkAssumption())) throw new OutdatedException();
         writing = true;
         KeyspaceClient.Done done = store.run(new Operation.Txn(List.copyOf(conditions), writes, List.of()));
         if (!done.succeeded()) throw new OutdatedException();

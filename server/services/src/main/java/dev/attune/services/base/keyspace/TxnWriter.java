@@ -43,7 +43,7 @@ public final class TxnWriter {
                 : OVERHEAD_BYTES;
     }
 
-    static boolean fitsOneCommand(Operation.Txn txn) {
+    private static boolean fitsOneCommand(Operation.Txn txn) {
         return estimateBytes(txn) <= COMMAND_BYTES
                 && Math.max(txn.compares().size(), txn.then().size()) <= CommandCheck.TXN_OPERATIONS_MAX;
     }

@@ -85,13 +85,6 @@ public final class VoterCensus {
         return question.result;
     }
 
-    /** Returns what {@link #count} will probably say of a scope without voters. */
-    public Count predictEmpty() {
-        Set<String> silent = new HashSet<>();
-        for (String each : known) if (liveness.isDown(each) && !liveness.hasStopped(each)) silent.add(each);
-        return new Count(Set.of(), silent);
-    }
-
     /** Adds the members that have announced nothing to a roster. */
     public VoterRoster complete(VoterRoster announced) {
         Map<String, Set<String>> nodes = new HashMap<>(announced.nodes());

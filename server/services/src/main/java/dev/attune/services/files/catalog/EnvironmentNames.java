@@ -29,7 +29,6 @@ public final class EnvironmentNames {
         if (caller == null || Accidents.isAccepted(WarningCode.SIMILAR_NAME)) return;
         String meant = view.computeOnce(List.of(WarningCode.SIMILAR_NAME, environment), String.class, () -> {
             if (wasCreated(view, environment)) return "";
-            view.beforeWaiting();
             return listVisible(view.store(), caller).stream()
                     .filter(each -> isMistyped(environment, each))
                     .findFirst()

@@ -94,7 +94,6 @@ public final class ContentChecker {
     /** Where writes are checked, fails if a connected instance rejects the release that a canary rule serves to it. */
     public void requireCanaryAccepted(FileSnapshot snapshot, long release) {
         if (snapshot.environment().delivery().strategyOrDefault() != WriteStrategy.CHECKED) return;
-        snapshot.view().beforeWaiting();
         Coordinate file = snapshot.file();
         for (InstanceRecord each : instances
                 .list(file.environment(), file.application(), ReadLevel.STALE)

@@ -133,7 +133,6 @@ public final class EditValidator {
         if (author != null)
             CopiedSecrets.find(author, snapshot.file(), snapshot.settings(), document, snapshot::readCurrentContent)
                     .ifPresent(copied -> {
-                        snapshot.view().beforeWaiting();
                         copied.requirePermitted(store);
                     });
         TxnAttachments bound = resolved.storesFormat()

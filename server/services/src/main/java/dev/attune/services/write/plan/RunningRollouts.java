@@ -32,7 +32,6 @@ public final class RunningRollouts {
     /** Returns the plan of a rollout that admits such writes. One without stages or restarts lasts seconds, so only an urgent write joins it. */
     Optional<RolloutPlan> findOpen(StoreView view, String environment, RolloutLock lock, boolean urgent) {
         if (lock.isOfWrite()) return Optional.empty();
-        view.beforeWaiting();
         return view.get(RolloutKeys.record(environment, lock.rollout()))
                 .map(stored -> RolloutRecordCodec.decodeRecord(stored.value()).plan())
                 .filter(plan -> plan.strategy() instanceof Strategy.Progressive
@@ -58,7 +57,6 @@ public final class RunningRollouts {
                 .collect(Collectors.toSet());
         if (locked.isEmpty()) return Set.of();
         StoreView view = files.get(0).view();
-        view.beforeWaiting();
         return index.list(files.get(0).file().environment(), view.level()).records().stream()
                 .filter(each -> each.phase() == Phase.QUEUED
                         && each.plan().files().stream().anyMatch(move -> locked.contains(move.file())))

@@ -82,17 +82,6 @@ public final class PublishService {
                 options.strategy());
     }
 
-    /** Plans the release of a whole content. The caller starts its commit. */
-    public Transactions.PendingCommit<PublishResult> beginPublish(
-            Principal caller, Coordinate file, Bytes content, WriteOptions options) {
-        caller.require(file, Verb.EDIT, Verb.RELEASE);
-        return writer.beginWrite(
-                toEdit(file, content, options),
-                toMetadata(caller, file, options),
-                options.attached(),
-                options.strategy());
-    }
-
     private static FileEdit toEdit(Coordinate file, Bytes content, WriteOptions options) {
         return new FileEdit.Put(file, options.baseRelease(), content, options.format(), options.servedType());
     }
@@ -182,15 +171,10 @@ public final class PublishService {
         return new Transactions(store).run(view -> new FileRollbackPlan(queries.findRestriction(view, batch)));
     }
 
-    /** Returns false if {@link #checkContent} would find nothing. Does not block. */
-    public boolean needsContentCheck(Principal caller, PublishResult done) {
-        caller.require(Permission.KNOWN);
-        return done.created() && SecretSyntax.mayHaveEncrypted(done.release().text());
-    }
-
     /** Notes the files whose references still have a secret that this release has replaced. */
     public void checkContent(Principal caller, Coordinate file, PublishResult done) {
-        if (!needsContentCheck(caller, done)) return;
+        caller.require(Permission.KNOWN);
+        if (!done.created() || !SecretSyntax.mayHaveEncrypted(done.release().text())) return;
         Release release = done.release();
         StaleReferences.describe(store, caller, file, release.parent(), release.number())
                 .ifPresent(RequestWarnings::addNote);

@@ -69,7 +69,7 @@ public record PreparedWrite(
     }
 
     /** Returns the writes together with the caller's, one of whose audit records gets the record of the write. */
-    public PlannedWrites complete(List<Compare> ownConditions, List<Operation> ownOperations) {
+    private PlannedWrites complete(List<Compare> ownConditions, List<Operation> ownOperations) {
         return writes.with(ownConditions, WriteRecords.attach(ownOperations, this));
     }
 }

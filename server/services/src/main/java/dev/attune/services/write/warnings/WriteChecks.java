@@ -14,7 +14,6 @@ import dev.attune.services.base.keyspace.Transactions;
 import dev.attune.services.files.rules.RuleChecker;
 import dev.attune.services.files.secrets.Secrets;
 import dev.attune.services.write.edits.Clearance;
-import dev.attune.services.write.edits.FileEdit;
 import dev.attune.services.write.gate.ReleaseGate;
 import dev.attune.services.write.plan.Plan;
 import dev.attune.services.write.plan.PlannedWrites;
@@ -65,7 +64,6 @@ public final class WriteChecks {
 
     /** Checks a write that is stored at this revision. These checks cannot delay or prevent an emergency release. */
     public void runAfterCommit(PreparedWrite write, long revision) {
-        // Keep mayWarnAfterCommit in line with these.
         run(() -> RolloutWarnings.check(write.plan().unwrap()));
         run(() -> UndoneEmergencies.check(write.plan().unwrap()));
         run(() ->
@@ -73,15 +71,6 @@ public final class WriteChecks {
         run(() -> checkRollback(write.plan()));
         run(() -> effects.noteRefreshing(
                 write.writes().moves().stream().map(PlannedWrites.Move::file).toList()));
-    }
-
-    /** Returns false if {@link #runAfterCommit} would find nothing, as for most whole contents. */
-    public boolean mayWarnAfterCommit(PreparedWrite write) {
-        Plan plan = write.plan().unwrap();
-        return !(plan.batch().edits().get(0) instanceof FileEdit.Put)
-                || !plan.ended().isEmpty()
-                || !plan.merged().isEmpty()
-                || effects.mayHaveAny(write.plan().files().get(0));
     }
 
     /** Checks the plan of a rollout that is about to start. */

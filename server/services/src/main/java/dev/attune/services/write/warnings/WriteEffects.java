@@ -15,13 +15,11 @@ import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.StoreView;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.policies.InstanceReader;
-import dev.attune.services.files.policies.PolicyFiles;
 import dev.attune.services.files.tuned.DeclaredValues;
 import dev.attune.services.files.tuned.FileTuning;
 import dev.attune.services.files.tuned.ManualValue;
 import dev.attune.services.files.tuned.PinnedValues;
 import dev.attune.services.write.edits.FileEdit;
-import dev.attune.services.write.edits.Overlays;
 import dev.attune.services.write.effect.MissedVersion;
 import dev.attune.services.write.effect.MissedVersionFinder;
 import dev.attune.services.write.plan.NextContent;
@@ -50,16 +48,6 @@ public final class WriteEffects {
         this.store = store;
         this.declared = declared;
         this.instances = instances;
-    }
-
-    /** Returns false if a write of this file can have no effects. It costs two local reads. */
-    boolean mayHaveAny(FileSnapshot before) {
-        String environment = before.file().environment();
-        if (!instances.listRefused(environment).isEmpty() || instances.mayHaveRefreshing(environment)) return true;
-        return before.current() > 0
-                && (!before.present().gray().isEmpty()
-                        || PolicyFiles.hasPolicyFiles(before.view(), before.file())
-                        || !new Overlays().find(before).isEmpty());
     }
 
     /** Tells the writer of the clients that will not get these files until they ask. */
@@ -129,7 +117,6 @@ public final class WriteEffects {
                     || file.current() == 0
                     || file.present().gray().isEmpty()
                     || each.resolved().edit() instanceof FileEdit.OfCanary) continue;
-            view.beforeWaiting();
             createFinder().findHidingRule(file, content).ifPresent(rule -> {
                 throw new AttuneException(
                         ErrorCode.FAILED_PRECONDITION,

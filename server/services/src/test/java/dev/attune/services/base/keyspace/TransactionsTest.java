@@ -12,13 +12,10 @@ import dev.attune.model.kv.KeyValue;
 import dev.attune.model.kv.Operation;
 import dev.attune.store.Command;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class TransactionsTest {
     private static final Bytes A = Bytes.utf8("a");
@@ -62,29 +59,21 @@ class TransactionsTest {
         assertThat(transactions.<String>run(view -> read(view, B))).isEqualTo("2");
     }
 
-    @ParameterizedTest
-    @CsvSource({"false, false", "true, false", "true, true"})
-    void abandonedAttempt_leavesNoWarningOrNote(boolean begun, boolean plain) {
-        Function<StoreView, Transactions.Commit<Long>> planner = view -> {
+    @Test
+    void abandonedAttempt_leavesNoWarningOrNote() {
+        Function<StoreView, Long> code = view -> {
             view.get(A);
             int attempt = attempts.incrementAndGet();
             RequestWarnings.add(WarningCode.OTHER, "attempt " + attempt);
             RequestWarnings.addNote("attempt " + attempt);
             List<Compare> conditions = attempt == 1 ? List.of(Compare.exists(A)) : List.of();
-            List<Operation> writes = List.of(Operation.Put.of(B, B));
-            if (plain) return new Transactions.PlainCommit<>(conditions, writes, revision -> revision);
-            return same -> same.commit(conditions, writes);
+            return view.commit(conditions, List.of(Operation.Put.of(B, B)));
         };
         RequestWarnings warnings = new RequestWarnings();
 
         warnings.collect(() -> {
             RequestWarnings.addNote("before");
-            return begun
-                    ? transactions
-                            .begin(planner)
-                            .start(rest -> CompletableFuture.supplyAsync(() -> warnings.collect(rest)))
-                            .join()
-                    : transactions.run(view -> planner.apply(view).runIn(view));
+            return transactions.run(code);
         });
 
         assertThat(warnings.list()).containsExactly(WarningCode.OTHER.with("attempt 2"));

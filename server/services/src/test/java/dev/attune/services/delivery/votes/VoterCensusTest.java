@@ -66,13 +66,12 @@ final class VoterCensusTest implements VoterCensus.Members {
     void silentMember_isNamedWithoutFurtherQueries_untilItResponds() throws InterruptedException {
         assertThat(countWithoutResponse()).isEqualTo(SILENT);
         int calls = responses.size();
-        assertThat(countWithoutResponse()).isEqualTo(SILENT).isEqualTo(here.predictEmpty());
+        assertThat(countWithoutResponse()).isEqualTo(SILENT);
         assertThat(responses).hasSize(calls);
         assertThat(here.complete(UNANNOUNCED).down()).containsExactly("n2");
 
         responses.remove().run();
 
-        assertThat(here.predictEmpty()).isEqualTo(NOBODY);
         assertThat(here.complete(UNANNOUNCED))
                 .isEqualTo(new VoterRoster(Map.of("n2", Set.of()), Set.of(), Set.of(), Set.of()));
     }

@@ -148,8 +148,8 @@ final class InstanceWiring implements InstancePeers, VotePeers, VoterCensus.Memb
     }
 
     @Override
-    public CompletableFuture<VoterRoster> readRoster(InstanceScope scope) {
-        return CompletableFuture.completedFuture(census.complete(rosters.read(scope, listOthers())));
+    public VoterRoster readRoster(InstanceScope scope) {
+        return census.complete(rosters.read(scope, listOthers()));
     }
 
     @Override

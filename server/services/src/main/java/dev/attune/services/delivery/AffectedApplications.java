@@ -5,7 +5,6 @@ import dev.attune.config.release.Pointer;
 import dev.attune.config.release.ReadingApplication;
 import dev.attune.model.config.Coordinate;
 import dev.attune.model.config.InstanceSpec;
-import dev.attune.services.base.concurrent.Futures;
 import dev.attune.services.base.keyspace.StoreView;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.instances.ConnectedReaders;
@@ -77,9 +76,7 @@ record AffectedApplications(InstanceDirectory instances) {
             Set<String> changed = Stream.of(application, file.file().application())
                     .distinct()
                     .flatMap(each ->
-                            Futures.await(instances.list(file.file().environment(), each, view.level()))
-                                    .value()
-                                    .stream())
+                            instances.listRecords(file.file().environment(), each, view.level()).value().stream())
                     .map(each -> each.spec().toSpec())
                     .filter(each -> ReadingApplication.of(each).equals(application))
                     .filter(each -> next.releaseFor(each) != file.present().releaseFor(each))
@@ -100,7 +97,8 @@ record AffectedApplications(InstanceDirectory instances) {
         if (files.isEmpty()) return Map.of();
         var affected = InstanceDirectory.Selection.of(files.get(0).environment(), owner)
                 .onlyAffectedBy(files);
-        return ConnectedReaders.of(Futures.await(instances.query(affected, new InstanceQuery.Ids(), view.level()))
+        return ConnectedReaders.of(instances
+                .runQuery(affected, new InstanceQuery.Ids(), view.level())
                 .value());
     }
 }

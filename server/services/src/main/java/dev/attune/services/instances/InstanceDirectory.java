@@ -125,12 +125,6 @@ public final class InstanceDirectory {
         return peers.listDeparted(environment);
     }
 
-    /** Starts {@link #listRecords} in the background. */
-    public CompletableFuture<FleetView<List<InstanceRecord>>> list(
-            String environment, String application, ReadLevel level) {
-        return CompletableFuture.supplyAsync(() -> listRecords(environment, application, level), tasks);
-    }
-
     /** Returns the instances of an application on all nodes. */
     public FleetView<List<InstanceRecord>> listRecords(String environment, String application, ReadLevel level) {
         return listRecords(Selection.of(environment, application), level);

@@ -286,8 +286,8 @@ final class VirtualLeader implements VotePeers, VoterCensus.Members, PeerChannel
     }
 
     @Override
-    public CompletableFuture<VoterRoster> readRoster(InstanceScope scope) {
-        return CompletableFuture.completedFuture(census.complete(directory.readRoster(scope, Map.of())));
+    public VoterRoster readRoster(InstanceScope scope) {
+        return census.complete(directory.readRoster(scope, Map.of()));
     }
 
     @Override

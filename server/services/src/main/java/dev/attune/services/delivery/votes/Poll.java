@@ -113,7 +113,7 @@ public final class Poll implements AutoCloseable {
     public WriteVerdict awaitVerdict() {
         while (true) {
             if (step != Step.COMMIT && nowMillis() >= listAtMillis) {
-                decision.listed(Futures.await(peers.readRoster(scope)));
+                decision.listed(peers.readRoster(scope));
                 listAtMillis = nowMillis() + 2 * TICK_MILLIS;
             }
             receiveTallies();

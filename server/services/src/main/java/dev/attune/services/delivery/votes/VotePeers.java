@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 /** The other nodes, as a {@link Poll} reaches them. Thread-safe; never blocks. */
 public interface VotePeers {
     /** Returns what this node knows of the voters of a scope. */
-    CompletableFuture<VoterRoster> readRoster(InstanceScope scope);
+    VoterRoster readRoster(InstanceScope scope);
 
     VoterCensus census();
 

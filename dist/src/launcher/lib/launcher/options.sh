@@ -77,7 +77,7 @@ add_heap_options() {
 # Adds the options in the file named $1, except what the user has set. The two free ratios must fit each other, so either replaces both.
 add_unless_set() {
   local name own='^$'
-  for name in MaxGCPauseMillis TenuringThreshold GCTimeRatio G1ExpandByPercentOfAvailable HeapFreeRatio; do [[ $user_options != *$name=* ]] || own+="|$name"; done
+  for name in MaxGCPauseMillis TenuringThreshold GCTimeRatio G1PeriodicGCInterval HeapFreeRatio; do [[ $user_options != *$name=* ]] || own+="|$name"; done
   add_options "$1" "$own"
 }
 

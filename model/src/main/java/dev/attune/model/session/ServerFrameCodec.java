@@ -36,10 +36,7 @@ public final class ServerFrameCodec {
 
     /** Encodes the frame without its length prefix. */
     public static byte[] encode(ServerFrame frame) {
-        Encoder out = new Encoder(
-                frame instanceof ServerFrame.Released made
-                        ? 160 + made.release().text().size()
-                        : 64);
+        Encoder out = new Encoder(frame instanceof ServerFrame.Released ? 160 : 64);
         frame.accept(new Writer(out));
         return out.toArray();
     }

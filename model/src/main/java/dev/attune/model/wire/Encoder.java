@@ -1,7 +1,6 @@
 package dev.attune.model.wire;
 
 import dev.attune.model.Bytes;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -19,6 +18,9 @@ public final class Encoder {
 
     private byte[] buffer;
     private int size;
+    // One long value that did not fit. It belongs at this offset of the buffer, and is copied only into the result.
+    private Bytes deferred = Bytes.EMPTY;
+    private int deferredAt;
 
     public Encoder() {
         this(128);
@@ -75,7 +77,12 @@ public final class Encoder {
     }
 
     public Encoder bytes(Bytes value) {
-        return bytes(value.unsafeArray());
+        if (value.size() <= SHORT_TEXT_LENGTH || sizeOf(value) <= buffer.length - size || !deferred.isEmpty())
+            return bytes(value.unsafeArray());
+        varint(value.size());
+        deferred = value;
+        deferredAt = size;
+        return this;
     }
 
     public Encoder bytes(byte[] value) {
@@ -106,17 +113,17 @@ public final class Encoder {
     }
 
     public int size() {
-        return size;
+        return size + deferred.size();
     }
 
     /** Returns what was written so far. A full buffer is not copied, since any further write replaces it. */
     public byte[] toArray() {
-        return size == buffer.length ? buffer : Arrays.copyOf(buffer, size);
-    }
-
-    /** Returns what was written so far, without copying it. */
-    public ByteBuffer toBuffer() {
-        return ByteBuffer.wrap(buffer, 0, size);
+        if (deferred.isEmpty()) return size == buffer.length ? buffer : Arrays.copyOf(buffer, size);
+        byte[] all = new byte[Math.addExact(size, deferred.size())];
+        System.arraycopy(buffer, 0, all, 0, deferredAt);
+        System.arraycopy(deferred.unsafeArray(), 0, all, deferredAt, deferred.size());
+        System.arraycopy(buffer, deferredAt, all, deferredAt + deferred.size(), size - deferredAt);
+        return all;
     }
 
     public Bytes toBytes() {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -452,7 +453,7 @@ public final class Participation<S> {
         receipts.retain(openWrites);
         // Only COMMIT names the id of a write. But one that is still open was in the previous update too.
         boolean earlierAreDecided = Collections.disjoint(lastOpenWrites, openWrites);
-        lastOpenWrites = Set.copyOf(openWrites);
+        lastOpenWrites = new TreeSet<>(openWrites);
         for (Talk<S> talk : holders) {
             if (talk.committed && !openWrites.contains(talk.write)) talk.former = null;
             if (talk.rollout < Directive.FIRST_WRITE || ++talk.idleUpdates < IDLE_UPDATES_MAX || talk.staged) continue;

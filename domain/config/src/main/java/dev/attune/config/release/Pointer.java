@@ -260,6 +260,7 @@ public record Pointer(
 
     /** Returns the numbers of all releases that an instance gets, or may get from a rollout in progress. */
     public Set<Long> served() {
+        if (hold == null && gray.isEmpty()) return stable > 0 ? Set.of(stable) : Set.of();
         Set<Long> numbers = new LinkedHashSet<>();
         if (stable > 0) numbers.add(stable);
         for (GrayRule rule : gray) numbers.add(rule.release());

@@ -242,7 +242,7 @@ public record StoredRelease(
 
     /** Returns the stored form, which omits the revision. */
     public Bytes encode() {
-        Encoder out = ConfigCodec.write(new Encoder(release.text().size() + 256), release);
+        Encoder out = ConfigCodec.write(new Encoder(), release);
         int marks = (fixed ? 0 : PLACEHOLDERS_LEFT)
                 | (gray ? GRAY : 0)
                 | (declaredFormat == null ? 0 : FORMAT_FOLLOWS)

@@ -8,7 +8,6 @@ import dev.attune.rollout.record.InstanceState;
 import dev.attune.rollout.record.Rollout;
 import dev.attune.rollout.record.TargetCause;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -134,8 +133,7 @@ public final class RolloutReasons {
 
     /** Joins the parts of a reason that are not empty. */
     public static String join(String first, String second) {
-        return String.join(
-                "; ",
-                List.of(first, second).stream().filter(each -> !each.isEmpty()).toList());
+        if (first.isEmpty()) return second;
+        return second.isEmpty() ? first : first + "; " + second;
     }
 }

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads whether an alert fires. An alert that neither Alertmanager nor Prometheus knows is missing data, not a quiet alert. Blocks. */
 record AlertReader(AlertService alerts, PrometheusClient prometheus) {
@@ -20,7 +21,7 @@ record AlertReader(AlertService alerts, PrometheusClient prometheus) {
     /** Returns 1 for a firing alert and 0 for a quiet one. */
     Reading read(SignalScope scope, String name) {
         Reading received = readReceived(scope, name);
-        if (received.isMissing()) return readUnsent(scope, name);
+        if (received == null) return readUnsent(scope, name);
         // Alertmanager never reports the end of a silenced alert, so Prometheus decides if it has the rule.
         boolean hasEnded = received.equals(FIRING)
                 && hasRule(scope, name)
@@ -28,11 +29,11 @@ record AlertReader(AlertService alerts, PrometheusClient prometheus) {
         return hasEnded ? QUIET : received;
     }
 
-    /** A poll must not retain the alerts while it waits for Prometheus. */
-    private Reading readReceived(SignalScope scope, String name) {
+    /** Returns null for an alert that was never sent. A poll must not retain the alerts while it waits for Prometheus. */
+    private @Nullable Reading readReceived(SignalScope scope, String name) {
         FiringAlerts received = alerts.read(scope);
         if (received.isFiring(name)) return FIRING;
-        return received.known().contains(name) ? QUIET : missing("never sent");
+        return received.known().contains(name) ? QUIET : null;
     }
 
     /**

@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the edit of one file through the {@link WritePipeline}, and commits it with its audit record. Thread-safe; blocks. */
@@ -84,8 +85,9 @@ public final class FileWriter {
     }
 
     private PublishResult commit(StoreView view, SingleWrite write) {
+        LongConsumer checks = admitter.checks.prepareAfterCommit(write.prepared);
         PublishResult result = write.result.apply(write.prepared.commit(view, List.of(), write.records));
-        admitter.checks.runAfterCommit(write.prepared, result.revision());
+        checks.accept(result.revision());
         return result;
     }
 

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
+import java.util.function.LongConsumer;
 
 /** The checks of a write that only warn, in their order. Each adds what it finds to the {@link RequestWarnings}. Thread-safe; blocks. */
 public final class WriteChecks {
@@ -64,10 +65,21 @@ public final class WriteChecks {
 
     /** Checks a write that is stored at this revision. These checks cannot delay or prevent an emergency release. */
     public void runAfterCommit(PreparedWrite write, long revision) {
+        runAfterCommit(write, revision, false);
+    }
+
+    /** Returns {@link #runAfterCommit} for the revision of a commit. It reads the plan's view now, so that most writes need no further read. */
+    public LongConsumer prepareAfterCommit(PreparedWrite write) {
+        boolean standsAlone = WriteEffects.standsAlone(write.plan().unwrap());
+        return revision -> runAfterCommit(write, revision, standsAlone);
+    }
+
+    private void runAfterCommit(PreparedWrite write, long revision, boolean standsAlone) {
         run(() -> RolloutWarnings.check(write.plan().unwrap()));
         run(() -> UndoneEmergencies.check(write.plan().unwrap()));
-        run(() ->
-                note(transactions.read(ReadLevel.atLeast(revision), view -> effects.list(view, write, MESSAGES_MAX))));
+        if (!standsAlone || effects.hasRefusedReaders(write.plan().environment()))
+            run(() -> note(
+                    transactions.read(ReadLevel.atLeast(revision), view -> effects.list(view, write, MESSAGES_MAX))));
         run(() -> checkRollback(write.plan()));
         run(() -> effects.noteRefreshing(
                 write.writes().moves().stream().map(PlannedWrites.Move::file).toList()));

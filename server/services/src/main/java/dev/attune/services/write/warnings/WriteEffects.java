@@ -15,11 +15,13 @@ import dev.attune.services.base.keyspace.KeyspaceClient;
 import dev.attune.services.base.keyspace.StoreView;
 import dev.attune.services.files.FileSnapshot;
 import dev.attune.services.files.policies.InstanceReader;
+import dev.attune.services.files.policies.PolicyFiles;
 import dev.attune.services.files.tuned.DeclaredValues;
 import dev.attune.services.files.tuned.FileTuning;
 import dev.attune.services.files.tuned.ManualValue;
 import dev.attune.services.files.tuned.PinnedValues;
 import dev.attune.services.write.edits.FileEdit;
+import dev.attune.services.write.edits.Overlays;
 import dev.attune.services.write.effect.MissedVersion;
 import dev.attune.services.write.effect.MissedVersionFinder;
 import dev.attune.services.write.plan.NextContent;
@@ -48,6 +50,21 @@ public final class WriteEffects {
         this.store = store;
         this.declared = declared;
         this.instances = instances;
+    }
+
+    /** Returns whether a write replaces a whole file that has no canary rules, policies or overlays, as most do. It reads the view of the plan. */
+    static boolean standsAlone(Plan plan) {
+        FileSnapshot file = plan.files().getFirst().snapshot();
+        return plan.files().size() == 1
+                && plan.batch().edits().getFirst() instanceof FileEdit.Put
+                && (file.current() == 0
+                        || (file.present().gray().isEmpty()
+                                && !PolicyFiles.hasPolicyFiles(file.view(), file.file())
+                                && new Overlays().find(file).isEmpty()));
+    }
+
+    boolean hasRefusedReaders(String environment) {
+        return !instances.listRefused(environment).isEmpty();
     }
 
     /** Tells the writer of the clients that will not get these files until they ask. */

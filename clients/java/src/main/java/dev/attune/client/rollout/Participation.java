@@ -107,11 +107,9 @@ public final class Participation<S> {
         long rollout;
         long step;
 
-        @Nullable
-        S accepted;
+        @Nullable S accepted;
 
-        @Nullable
-        S former;
+        @Nullable S former;
 
         boolean staged;
         boolean committed;

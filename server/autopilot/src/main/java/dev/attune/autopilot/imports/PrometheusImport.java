@@ -81,8 +81,7 @@ public final class PrometheusImport implements MetricImport, ProblemSource {
         String gapReason = SLOW;
         String loggedFailure = "";
 
-        @Nullable
-        MetricCoverage coverage;
+        @Nullable MetricCoverage coverage;
 
         Session(SignalScope scope) {
             this.scope = scope;

@@ -329,13 +329,11 @@ final class TuningFixture implements AutoCloseable {
     }
 
     /** The key's value in force. */
-    @Nullable
-    String value() {
+    @Nullable String value() {
         return value("queue.size");
     }
 
-    @Nullable
-    String value(String key) {
+    @Nullable String value(String key) {
         Map<String, String> keys = Documents.keys(FILE.file(), read().release().text());
         return keys == null ? null : keys.get(key);
     }

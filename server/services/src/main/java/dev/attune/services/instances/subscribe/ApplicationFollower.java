@@ -142,8 +142,7 @@ final class ApplicationFollower {
     }
 
     /** See {@link RecentUpdates#find}. Callable from any thread. */
-    @Nullable
-    SharedUpdate findRecent(ViewKey view, InstanceSpec instance) {
+    @Nullable SharedUpdate findRecent(ViewKey view, InstanceSpec instance) {
         return recent.find(view, instance);
     }
 

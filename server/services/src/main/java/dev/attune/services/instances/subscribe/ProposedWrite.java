@@ -128,8 +128,7 @@ public final class ProposedWrite {
     }
 
     /** Returns a release of a file; null unless the write creates it. */
-    @Nullable
-    Loaded load(Coordinate file, long number, ApplicationReader reader) {
+    @Nullable Loaded load(Coordinate file, long number, ApplicationReader reader) {
         ApplicationState.Held release = new ApplicationState.Held(file, number);
         StoredRelease stored = releases.get(release);
         Pointer pointer = pointers.get(file);

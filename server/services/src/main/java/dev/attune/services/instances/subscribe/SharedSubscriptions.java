@@ -410,8 +410,7 @@ public final class SharedSubscriptions implements SubscriptionService {
         }
 
         /** Decrements the reference count. At zero, stops the follower and returns null. */
-        @Nullable
-        Shared released() {
+        @Nullable Shared released() {
             if (--holders > 0) return this;
             follower.stop();
             held.close();

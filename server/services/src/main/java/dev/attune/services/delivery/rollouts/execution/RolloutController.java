@@ -103,8 +103,7 @@ final class RolloutController {
         // The revision that the watch must reach before the next step.
         long awaited;
 
-        @Nullable
-        SortedSet<InstanceRef> affected;
+        @Nullable SortedSet<InstanceRef> affected;
 
         boolean seekingNewcomers;
         // Whether newcomers are to be sought, and the step at which that last happened.

@@ -15,6 +15,7 @@ import dev.attune.http.metrics.Histogram;
 import dev.attune.http.metrics.RequestMetrics;
 import dev.attune.model.AttuneException;
 import dev.attune.model.AttuneVersion;
+import dev.attune.model.ErrorCode;
 import dev.attune.model.session.ServerFrame;
 import dev.attune.rollout.write.WriteTimeouts;
 import dev.attune.server.api.HistoryRoutes;
@@ -496,6 +497,7 @@ public final class AttuneNode implements AutoCloseable {
     /** Retries until it succeeds: the leader initializes the cluster, and then each node stores its addresses and migrates old data. */
     private void prepare() {
         while (!closed && !tryPrepare()) Futures.sleep(RETRY_MILLIS);
+        if (closed) ready.completeExceptionally(new AttuneException(ErrorCode.UNAVAILABLE, "The node is stopping."));
     }
 
     private boolean tryPrepare() {

@@ -7,23 +7,28 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The request or background task that the calling thread works for. Code far from the protocol needs its memory, warnings, sender and
- * deadline, and finds them here instead of in its parameters. A background task has few of the parts, and an event loop has none. A call
- * does not change while a step runs in it.
+ * deadline, and finds them here instead of in its parameters. A background task has few of the parts, and an event loop has none. Only its
+ * own thread uses a context.
  */
 public final class CallContext {
     private static final ScopedValue<CallContext> CURRENT = ScopedValue.newInstance();
     private static final CallContext NONE = new CallContext();
 
     /** The pool in which the call holds a place; null while it is parked. */
-    @Nullable WorkerPool workers;
+    @Nullable
+    WorkerPool workers;
 
-    @Nullable Request request;
+    @Nullable
+    Request request;
 
-    @Nullable RequestMemory memory;
+    @Nullable
+    RequestMemory memory;
 
-    @Nullable RequestWarnings warnings;
+    @Nullable
+    RequestWarnings warnings;
 
-    @Nullable CallerDeadline deadline;
+    @Nullable
+    CallerDeadline deadline;
 
     Accidents.@Nullable ProtocolWrite protocolWrite;
 
@@ -43,17 +48,27 @@ public final class CallContext {
         return CURRENT.orElse(NONE);
     }
 
-    /** Runs a step in a copy of the current call, whose parts are set first. */
+    /** Runs a step with some parts replaced. A thread binds only one context, because each binding deepens the stack that is saved when it waits. */
     static <T> T run(Consumer<CallContext> setParts, Supplier<T> step) {
-        CallContext outer = current();
-        CallContext inner = new CallContext();
-        inner.workers = outer.workers;
-        inner.request = outer.request;
-        inner.memory = outer.memory;
-        inner.warnings = outer.warnings;
-        inner.deadline = outer.deadline;
-        inner.protocolWrite = outer.protocolWrite;
-        setParts.accept(inner);
-        return ScopedValue.where(CURRENT, inner).call(step::get);
+        if (!CURRENT.isBound())
+            return ScopedValue.where(CURRENT, new CallContext()).call(() -> run(setParts, step));
+        CallContext call = CURRENT.get();
+        CallContext outer = new CallContext().copyFrom(call);
+        setParts.accept(call);
+        try {
+            return step.get();
+        } finally {
+            call.copyFrom(outer);
+        }
+    }
+
+    private CallContext copyFrom(CallContext other) {
+        workers = other.workers;
+        request = other.request;
+        memory = other.memory;
+        warnings = other.warnings;
+        deadline = other.deadline;
+        protocolWrite = other.protocolWrite;
+        return this;
     }
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Reads, publishes and rolls back configuration files. Retries after a lost response are idempotent. Thread-safe.
+ * Reads, publishes and rolls back configuration files. Retries after a lost response are idempotent. Calls that overlap take effect in any order. Thread-safe.
  *
  * <p>Futures fail with {@link AttuneException}. {@code CONFLICT} means that the given base release is not the current
  * release. {@code OUTCOME_UNKNOWN} means that the change may or may not have been made.

@@ -197,7 +197,7 @@ public final class CredentialRule {
 
     private static boolean hasStem(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
-        for (String each : STEMS) if (lower.contains(each)) return true;
+        for (int i = 0; i < STEMS.size(); i++) if (lower.contains(STEMS.get(i))) return true;
         return false;
     }
 

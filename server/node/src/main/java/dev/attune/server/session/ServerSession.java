@@ -34,10 +34,12 @@ import dev.attune.services.write.record.DeliveryStatus;
 import dev.attune.services.write.record.PublishResult;
 import dev.attune.store.CommandResult;
 import dev.attune.store.WatchSpec;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
+import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.core.internal.http.WebSocketInternal;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,12 +159,13 @@ final class ServerSession implements ClientFrame.Handler {
 
     private void message(Buffer message) {
         used = true;
-        byte[] bytes = message.getBytes();
+        // Vert.x has copied the message to the heap.
+        ByteBuf bytes = ((BufferInternal) message).getByteBuf();
         try {
-            if (bytes.length > SessionProtocol.CLIENT_MESSAGE_BYTES_MAX)
-                throw new MalformedException("message: " + bytes.length + " bytes (expected: <= "
+            if (message.length() > SessionProtocol.CLIENT_MESSAGE_BYTES_MAX)
+                throw new MalformedException("message: " + message.length() + " bytes (expected: <= "
                         + SessionProtocol.CLIENT_MESSAGE_BYTES_MAX + ")");
-            FrameBatch.read(bytes, 0, bytes.length, this::frame);
+            FrameBatch.read(bytes.array(), bytes.arrayOffset() + bytes.readerIndex(), message.length(), this::frame);
         } catch (MalformedException e) {
             socket.close(STATUS_MALFORMED, brief(e));
             end();

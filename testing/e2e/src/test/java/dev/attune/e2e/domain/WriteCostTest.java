@@ -40,7 +40,7 @@ final class WriteCostTest extends VotingFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 2400, 2, 2, 82", "3, 2950, 12, 11, 205"})
+    @CsvSource({"0, 2400, 2, 2, 82", "3, 2950, 12, 11, 190"})
     void writeOfOneKibibyte_staysWithinItsBudget(
             int voters, double logBytes, double received, double sent, long kilobytes) throws Exception {
         for (int i = 0; i < voters; i++) connect("i" + i, new Pool());

@@ -15,20 +15,15 @@ public final class CallContext {
     private static final CallContext NONE = new CallContext();
 
     /** The pool in which the call holds a place; null while it is parked. */
-    @Nullable
-    WorkerPool workers;
+    @Nullable WorkerPool workers;
 
-    @Nullable
-    Request request;
+    @Nullable Request request;
 
-    @Nullable
-    RequestMemory memory;
+    @Nullable RequestMemory memory;
 
-    @Nullable
-    RequestWarnings warnings;
+    @Nullable RequestWarnings warnings;
 
-    @Nullable
-    CallerDeadline deadline;
+    @Nullable CallerDeadline deadline;
 
     Accidents.@Nullable ProtocolWrite protocolWrite;
 

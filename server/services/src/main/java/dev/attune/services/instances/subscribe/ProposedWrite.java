@@ -123,7 +123,7 @@ public final class ProposedWrite {
     Optional<ParsedRelease> findParsed(Coordinate file, long number, KeyValue stored) {
         ApplicationState.Held release = new ApplicationState.Held(file, number);
         return Optional.ofNullable(parsed.get(release))
-                .filter(_ -> stored.value().equals(encoded.get(release)))
+                .filter(_ -> Objects.equals(stored.value(), encoded.get(release)))
                 .map(Loaded::findParsed);
     }
 
